@@ -8,10 +8,12 @@ import shlex
 import subprocess
 import tempfile
 import threading
+import time
 from contextlib import suppress
 from decimal import Decimal
 from pathlib import Path
 
+from judge import LATE
 from machine import CPU_RESOURCE, Machine
 from processes import Failure
 from recording import CommandResult
@@ -95,6 +97,8 @@ class Clients:
         variables, words = split_line(command["line"])
         if words[0] == "swarm":
             self.read_tokens()
+        if words[:2] == ["swarm", "join"]:
+            self.wait_for_tokens()
         words = self.with_real_names(with_generic_cpus([with_shared_folder(word) for word in words]))
         if self.is_detached(command):
             words.insert(2, "--detach")
@@ -114,6 +118,13 @@ class Clients:
     def is_detached(self, command: Command) -> bool:
         """A waiting client polls five times a second and changes nothing, so it waits only for an expectation."""
         return command["waits"] and command["id"] not in self.judged
+
+    def wait_for_tokens(self) -> None:
+        """An earlier `swarm init` may still be under way."""
+        deadline = self.sampler.now() + LATE
+        while "worker-token" not in self.tokens and self.sampler.now() < deadline:
+            time.sleep(0.1)
+            self.read_tokens()
 
     def read_tokens(self) -> None:
         leader = self.sampler.state["leader"]
