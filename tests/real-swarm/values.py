@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from recording import CommandResult, Recording, State, Store, Task
+from recording import CommandResult, Recording, Sample, State, Store, Task
 from script import Subject
 
 # A longer time between two samples counts as not seen.
 GAP_MAX = 5
+INSTANT = 0.0001
 DATA_FROM_WORST = ["damaged", "empty", "older", "kept"]
 
 # A subject that does not exist has no values, and so meets no condition.
@@ -29,17 +30,35 @@ def periods(subject: Subject, recording: Recording) -> list[Period]:
         return command_periods(subject["ids"], recording)
     history = History(recording)
     samples = recording["samples"]
-    found = [] if samples and samples[0]["first"] == 0 else [Period(0, samples[0]["first"] if samples else 0, None)]
-    for sample, end in zip(samples, [later["first"] for later in samples[1:]] + [recording["end"]], strict=False):
-        seen_until = end if end - sample["last"] <= GAP_MAX else sample["last"] + 0.001
-        found.append(Period(sample["first"], seen_until, history.values(subject, sample["state"])))
+    found = [Period(0, samples[0]["first"] if samples else recording["end"], None)]
+    for index, sample in enumerate(samples):
+        first = sample["first"]
+        if subject["kind"] == "task" and index > 0:
+            for values in history.replaced(subject, samples[index - 1]["state"]["store"], sample["state"]["store"]):
+                found.append(Period(first, first + INSTANT, values))
+                first += INSTANT
+        end = samples[index + 1]["first"] if index + 1 < len(samples) else recording["end"]
+        is_seen = end - sample["last"] <= GAP_MAX or is_unchanged(subject, sample, samples[index + 1 :])
+        seen_until = end if is_seen else sample["last"] + INSTANT
+        found.append(Period(first, seen_until, history.values(subject, sample["state"])))
         found.append(Period(seen_until, end, None))
-    found.append(Period(found[-1].end, float("inf"), None))
+    found.append(Period(recording["end"], float("inf"), None))
     return [period for period in found if period.first < period.end]
+
+
+def is_unchanged(subject: Subject, sample: Sample, later: list[Sample]) -> bool:
+    """Tasks never return to an earlier state, so if a leader lists the same ones after a gap, they have not changed."""
+    listed = next((other["state"]["store"] for other in later if other["state"]["leader"]), None)
+    store = sample["state"]["store"]
+    if subject["kind"] not in ("service", "task") or not listed:
+        return False
+    return listed["tasks"] == store["tasks"] and listed["services"] == store["services"]
 
 
 def command_periods(ids: list[int], recording: Recording) -> list[Period]:
     results = [result for result in recording["commands"] if result["id"] in ids]
+    if any(result.get("is_detached") for result in results):
+        return [Period(0, float("inf"), None)]
     began = min((result["began"] for result in results), default=recording["end"])
     ends = [result["ended"] for result in results if result["ended"] is not None]
     found = [Period(0, began, {"outcome": "has not begun"})]
@@ -65,6 +84,9 @@ class History:
             store = sample["state"]["store"]
             self.hosts.update({node["id"]: node["host"] for node in store["nodes"] if node["host"]})
             self.tasks.update({task["container"]: task for task in store["tasks"] if task["container"]})
+        reports = recording["samples"][-1]["state"]["data"] if recording["samples"] else []
+        reporters = [self.tasks.get(report["container"]) for report in reports]
+        self.services_with_data = {task["service"] for task in reporters if task}
 
     def values(self, subject: Subject, state: State) -> Values:
         match subject["kind"]:
@@ -73,7 +95,7 @@ class History:
             case "node":
                 return self.of_node(subject["name"], subject["number"], state)
             case "task":
-                return self.of_task(subject["name"], subject["replica"], state["store"])
+                return self.of_task(newest_task(state["store"], replica_name(subject)))
             case _:
                 ready = sum(node["status"] == "ready" for node in state["store"]["nodes"])
                 return {"leader": state["leader"], "ready": ready}
@@ -82,7 +104,9 @@ class History:
         values: Values = {}
         if state["alive"] is not None:
             alive = sum(services.count(name) for services in state["alive"].values())
-            values |= {"alive": alive, "data": self.data(name, state) or ("none" if alive else "kept")}
+            # A program reports a moment after its container has started.
+            lacks_data = alive > 0 and name not in self.services_with_data
+            values |= {"alive": alive, "data": "none" if lacks_data else self.data(name, state)}
         tasks = [task for task in state["store"]["tasks"] if task["service"] == name]
         for service in state["store"]["services"]:
             if service["name"] == name:
@@ -96,7 +120,7 @@ class History:
                 }
         return values
 
-    def data(self, service: str, state: State) -> str | None:
+    def data(self, service: str, state: State) -> str:
         """Follows the copy of the data of each replica from task to task."""
         copies: dict[int | str | None, str] = {}
         losses: dict[int | str | None, str] = {}
@@ -110,7 +134,7 @@ class History:
             if copies.get(replica, report["copy"]) != report["copy"]:
                 losses[replica] = "empty" if report["is_new"] else "older"
             copies[replica] = report["copy"]
-        return min(losses.values(), key=DATA_FROM_WORST.index, default="kept") if copies else None
+        return min(losses.values(), key=DATA_FROM_WORST.index, default="kept")
 
     def of_node(self, host: str, number: int | None, state: State) -> Values:
         values: Values = {"status": "none"}
@@ -125,12 +149,26 @@ class History:
             values["running"] = sum(is_running(task) and task["node"] == node["id"] for task in state["store"]["tasks"])
         return values
 
-    def of_task(self, service: str, replica: int | str, store: Store) -> Values:
-        task = newest_task(store, f"{service}.{replica}")
+    def of_task(self, task: Task | None) -> Values:
         if not task:
             return {}
         node = self.hosts.get(task["node"])
         return {"state": task["state"], "desired": task["desired"], "node": node, "error": task["error"]}
+
+    def replaced(self, subject: Subject, before: Store, after: Store) -> list[Values]:
+        """The values of the replica's tasks that have failed and got a successor between two samples.
+
+        Such a task is still the newest one until the orchestrator has reacted, which is too short to be sampled.
+        """
+        older = [task["id"] for task in tasks_of_replica(before, replica_name(subject))[:-1]]
+        tasks = [task for task in tasks_of_replica(after, replica_name(subject))[:-1] if task["id"] not in older]
+        return [
+            self.of_task({**task, "desired": "running"}) for task in tasks if task["state"] in ("failed", "rejected")
+        ]
+
+
+def replica_name(subject: Subject) -> str:
+    return f"{subject['name']}.{subject['replica']}"
 
 
 def is_wanted(task: Task) -> bool:
@@ -146,9 +184,14 @@ def host_of(store: Store, task: Task) -> str | None:
     return next((node["host"] for node in store["nodes"] if node["id"] == task["node"]), None)
 
 
+def tasks_of_replica(store: Store, name: str) -> list[Task]:
+    """The tasks of a replica such as `web.2` or `agent.w1`, from old to new."""
+    tasks = [task for task in store["tasks"] if name.startswith(f"{task['service']}.")]
+    return [
+        task for task in tasks if name[len(task["service"]) + 1 :] in (str(task["slot"] or 0), host_of(store, task))
+    ]
+
+
 def newest_task(store: Store, name: str) -> Task | None:
-    """The newest task of a replica such as `web.2` or `agent.w1`."""
-    for task in reversed(store["tasks"]):
-        if name in (f"{task['service']}.{task['slot'] or 0}", f"{task['service']}.{host_of(store, task)}"):
-            return task
-    return None
+    tasks = tasks_of_replica(store, name)
+    return tasks[-1] if tasks else None
