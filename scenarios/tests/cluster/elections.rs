@@ -93,6 +93,54 @@ fn clu_027_a_returning_manager_deposes_the_leader() {
     assert!(soon >= 35, "{soon} of 50 elections took two rounds at most");
 }
 
+/// The seconds from the start of a cut until the majority's leader steps down after the repair, if it does.
+fn step_down_after_cut(host: &str, seconds: u64, seed: u64) -> Option<f64> {
+    let mut swarm = cluster(3, 0, seed);
+    swarm.run_for(secs(30));
+    let cut = swarm.now();
+    swarm.fault(&format!("cut: [{host}, all], for: {seconds}s")).expect("a good fault");
+    swarm.run_for(secs(seconds + 130));
+    let step_down = swarm.facts().iter().find(|record| {
+        record.time > cut + secs(seconds) && matches!(record.fact, Fact::Leadership { active: false, .. })
+    });
+    step_down.map(|record| record.time.since(cut).as_nanos() as f64 / 1e9)
+}
+
+#[test]
+fn a_returning_manager_deposes_the_leader_when_it_did_on_real_engines() {
+    let rows = |table: &'static str| table.lines().skip(1).map(|row| row.split('\t').collect::<Vec<_>>());
+    let number = |cell: &str| cell.parse::<f64>().expect("it is a number");
+    let mut measured = Vec::new();
+    for row in rows(include_str!("../../../conformance/data/rig-measurements/manager-partitions.tsv")) {
+        let host = if row[0] == "leader" { "manager-1" } else { "manager-3" };
+        measured.extend((!row[4].is_empty()).then(|| (host, number(row[1]), number(row[4]))));
+    }
+    for row in rows(include_str!("../../../conformance/data/rig-measurements/healed-follower.tsv")) {
+        measured.extend(
+            (row[0] == "drop").then(|| ("manager-3", number(row[1]), number(row[1]) + number(row[2]))),
+        );
+    }
+    assert_eq!(measured.len(), 17);
+    for (host, cut, real) in measured {
+        let simulated: Vec<f64> =
+            (0..12).filter_map(|seed| step_down_after_cut(host, cut as u64, seed)).collect();
+        // The kernel's timers vary by 2 %. After 15 minutes, the phase of the attempts to connect decides.
+        let slack = if cut > 900.0 { 13.0 } else { 1.0 + 0.02 * real };
+        let is_near = |time: &f64| (time - real).abs() <= slack;
+        assert!(simulated.iter().any(is_near), "{host}, {cut} s: {real} s, but simulated {simulated:?}");
+    }
+}
+
+#[test]
+fn a_write_that_waits_behind_a_long_cut_is_never_executed() {
+    let mut swarm = cluster(3, 0, 1);
+    swarm.run_for(secs(30));
+    swarm.fault("cut: [manager-3, all], for: 60s").expect("a good fault");
+    assert!(swarm.docker_on("manager-3", "service create --detach --name web app").is_err());
+    swarm.run_for(secs(240));
+    assert!(swarm.store().is_some_and(|store| store.service_by_name("web").is_none()));
+}
+
 #[test]
 fn a_restarted_leader_follows_and_catches_up() {
     let mut swarm = cluster(3, 0, 5);
