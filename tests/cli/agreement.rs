@@ -359,7 +359,7 @@ fn an_audit_names_the_faults_that_only_a_storm_tries() {
         home_db, which has one replica, is down for 66 s
         home_web, which has one replica, is down for 19 s
         $ storm s.yml --faults cut --runs 16 (exit 1)
-        home_db, which has one replica, loses its data and is down for 10 s
+        home_db, which has one replica, loses its data and is down for 5 s
     "#]]
     .assert_eq(&sentences(&home("untried", &[("s.yml", stack)]), &lines, &words));
 }
