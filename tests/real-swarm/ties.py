@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+from collections import Counter
 from functools import cache
 from pathlib import Path
 
@@ -13,12 +14,12 @@ DRAWS = 24
 
 
 @cache
-def failures_by_chance(file: Path) -> dict[int, int]:
+def failures_by_chance(file: Path) -> Counter[int]:
     """For the line of each expectation, in how many of `DRAWS` runs it fails if seed and ties are random."""
     program = os.environ.get("SWARM_SIM")
     if not program:
         raise Failure("set SWARM_SIM to the simulator, which tells ties from disagreements")
-    failures: dict[int, int] = {}
+    failures: Counter[int] = Counter()
     for seed in range(1, DRAWS + 1):
         options = ["--ties", "seeded", "--seed", str(seed), "--format", "json", "--no-advice", "--no-tie-check"]
         result = attempt(program, "run", file, *options)
@@ -26,10 +27,10 @@ def failures_by_chance(file: Path) -> dict[int, int]:
             raise Failure(f"the simulator cannot run {file}: {result.stderr.strip()}")
         for expectation in json.loads(result.stdout)["expectations"]:
             if expectation["verdict"] == "failed":
-                failures[expectation["line"]] = failures.get(expectation["line"], 0) + 1
+                failures[int(expectation["place"].rpartition(":")[2])] += 1
     return failures
 
 
 def is_tie(file: Path, line: int) -> bool:
     """True if the expectation fails in some simulated runs, but not in all."""
-    return 0 < failures_by_chance(file).get(line, 0) < DRAWS
+    return 0 < failures_by_chance(file)[line] < DRAWS

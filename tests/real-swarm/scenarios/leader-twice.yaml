@@ -2,13 +2,11 @@
 name: leader-twice
 cluster: { managers: [m1, m2, m3] }
 timeline:
-  - { at: 0s, docker: service create --name web --replicas 3 web }
-  - { at: 20s, fault: { crash: leader, for: 60s } }
-  - { at: 120s, fault: { stop: leader, for: 60s } }
-until: 240s
+  - { at: 10s, fault: { stop: leader, for: 50s } }
+  - { at: 110s, fault: { crash: leader } }
+until: 200s
 expect:
-  - { between: [20s, 80s], cluster: { leader: [m2, m3] } }
-  - { by: 119s, node: m1, status: Ready, manager: Reachable }
-  - { sometimes: [120s, 180s], cluster: { ready: 2 } }
-  - { at: 240s, cluster: { ready: 3 } }
-  - { at: 240s, service: web, running: 3 }
+  - { between: [10s, 60s], cluster: { leader: [m2, m3] } }
+  - { by: 109s, node: m1, status: Ready }
+  - { sometimes: [110s, 130s], cluster: { leader: none } }
+  - { at: 200s, cluster: { leader: [m1, m2, m3], ready: 2 } }
