@@ -57,26 +57,30 @@ def outcome_of(scenario: Scenario, root: Path) -> Outcome:
         reasons = ["all its expectations are about requests, which need IPVS" if kinds else "it has no expectations"]
     if reasons:
         return Outcome(Status.NOT_PLAYABLE, reasons)
-    outcomes = []
-    for recording in scenario.recordings(root):
-        outcomes.append(outcome_of_play(scenario.file, judge(scenario.script, recording)))
-        outcomes[-1].engine, outcomes[-1].reasons = recording["engine"], recording["notes"]
-    if not outcomes:
+    recordings = scenario.recordings(root)
+    if not recordings:
         return Outcome(Status.NOT_PLAYED)
+    judged = [judge(scenario.script, recording) for recording in recordings]
+    # Asking for ties takes time, and is needless once a play has had no failure.
+    has_clean_play = any(all(result.verdict != Verdict.FAILS for result in results) for results in judged)
+    outcomes = [outcome_of_play(results, None if has_clean_play else scenario.file) for results in judged]
+    for outcome, recording in zip(outcomes, recordings, strict=True):
+        outcome.engine, outcome.reasons = recording["engine"], recording["notes"]
     best = min(reversed(outcomes), key=Outcome.shortfall)
     best.plays = len(outcomes)
     best.best_plays = sum(outcome.shortfall() == best.shortfall() for outcome in outcomes)
     return best
 
 
-def outcome_of_play(file: Path, results: list[Result]) -> Outcome:
+def outcome_of_play(results: list[Result], file: Path | None) -> Outcome:
+    """Without a file, no failure counts as a tie."""
     outcome = Outcome(Status.CONFIRMED)
     for result in results:
         if result.verdict == Verdict.HOLDS:
             outcome.holding.append(result)
         elif result.verdict == Verdict.NOT_CHECKED:
             outcome.unchecked.append(result)
-        elif ties.is_tie(file, result.expectation["line"]):
+        elif file and ties.is_tie(file, result.expectation["line"]):
             outcome.tied.append(result)
         else:
             outcome.failing.append(result)

@@ -15,7 +15,6 @@ from datetime import date
 from pathlib import Path
 
 import status
-import ties
 from isolation import INTERRUPTED
 from judge import NO_REQUESTS
 from outcomes import Outcome, Status, outcome_of
@@ -78,7 +77,7 @@ def report(scenario: Scenario, outcome: Outcome) -> None:
     for result in outcome.failing + outcome.tied + outcome.unchecked:
         line, verdict = result.expectation["line"], str(result.verdict)
         if result in outcome.tied:
-            verdict += f", as in {ties.failures_by_chance(scenario.file)[line]} of {ties.DRAWS} simulated runs"
+            verdict += ", as in some simulated runs"
         if result.remark != NO_REQUESTS:
             print(f"    {scenario.file.name}:{line} {verdict}: {result.remark[:REMARK_MAX]}")
     if count := sum(result.remark == NO_REQUESTS for result in outcome.unchecked):

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import json
 import os
-from collections import Counter
 from functools import cache
 from pathlib import Path
 
@@ -13,24 +12,24 @@ from processes import Failure, attempt
 DRAWS = 24
 
 
+def is_tie(file: Path, line: int) -> bool:
+    """True if the expectation fails in some simulated runs and holds in others, when seed and ties are random."""
+    results = set()
+    for seed in range(1, DRAWS + 1):
+        results.add(line in failing_lines(file, seed))
+        if len(results) > 1:
+            return True
+    return False
+
+
 @cache
-def failures_by_chance(file: Path) -> Counter[int]:
-    """For the line of each expectation, in how many of `DRAWS` runs it fails if seed and ties are random."""
+def failing_lines(file: Path, seed: int) -> set[int]:
     program = os.environ.get("SWARM_SIM")
     if not program:
         raise Failure("set SWARM_SIM to the simulator, which tells ties from disagreements")
-    failures: Counter[int] = Counter()
-    for seed in range(1, DRAWS + 1):
-        options = ["--ties", "seeded", "--seed", str(seed), "--format", "json", "--no-advice", "--no-tie-check"]
-        result = attempt(program, "run", file, *options)
-        if result.returncode not in (0, 1):
-            raise Failure(f"the simulator cannot run {file}: {result.stderr.strip()}")
-        for expectation in json.loads(result.stdout)["expectations"]:
-            if expectation["verdict"] == "failed":
-                failures[int(expectation["place"].rpartition(":")[2])] += 1
-    return failures
-
-
-def is_tie(file: Path, line: int) -> bool:
-    """True if the expectation fails in some simulated runs, but not in all."""
-    return 0 < failures_by_chance(file)[line] < DRAWS
+    options = ["--ties", "seeded", "--seed", str(seed), "--format", "json", "--no-advice", "--no-tie-check"]
+    result = attempt(program, "run", file, *options)
+    if result.returncode not in (0, 1):
+        raise Failure(f"the simulator cannot run {file}: {result.stderr.strip()}")
+    failed = [entry for entry in json.loads(result.stdout)["expectations"] if entry["verdict"] == "failed"]
+    return {int(entry["place"].rpartition(":")[2]) for entry in failed}

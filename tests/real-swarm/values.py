@@ -52,6 +52,8 @@ def is_unchanged(subject: Subject, sample: Sample, later: list[Sample]) -> bool:
     store = sample["state"]["store"]
     if subject["kind"] not in ("service", "task") or not listed:
         return False
+    if subject["kind"] == "task":
+        return tasks_of_replica(listed, replica_name(subject)) == tasks_of_replica(store, replica_name(subject))
     return listed["tasks"] == store["tasks"] and listed["services"] == store["services"]
 
 
