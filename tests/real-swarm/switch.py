@@ -33,6 +33,8 @@ class Switch:
         """`strangers` are addresses that commands name although no host has them. The switch takes and ignores them."""
         hosts.make_network(folder, "".join(f"{hosts.GATEWAY} {name}\n" for name in registries))
         Path("/proc/sys/net/bridge/bridge-nf-call-iptables").write_text("1")
+        # There is no name server. Each lookup must be refused at once, or it waits for 5 s.
+        Path("/proc/sys/net/ipv4/icmp_ratemask").write_text("0")
         for address in addresses:
             run("ip", "route", "add", address, "dev", hosts.BRIDGE)
         for address in strangers:
