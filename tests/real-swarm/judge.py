@@ -160,16 +160,16 @@ def unmet(spans: list[Span]) -> Verdict:
 def lasts(wanted: bool, spans: list[Span], first: float, last: float, slack: Slack) -> Verdict:
     """The period may begin late and end early, but what remains of it must have been seen throughout.
 
-    Once the next step has come, nothing excuses an interruption. The last quarter of the period is never excused by a
-    late beginning, and the rest never by an early end.
+    Once the next step has come, nothing excuses an interruption. A late beginning excuses at most three quarters
+    of the period, and an early end at most an eighth.
     """
-    middle = last - (last - first) / 4
-    start = min(first + slack.late, slack.next_step(first), middle)
-    end = max(slack.earliest(last), (middle + last) / 2)
+    end = max(slack.earliest(last), last - (last - first) / 8)
+    latest_start = min(first + slack.late, last - (last - first) / 4)
+    start = min(slack.next_step(first), latest_start)
     checked = during(spans, start, end)
     # What was not so at the first time may still come about late.
     if any(span.truth is not wanted for span in during(spans, first, first)):
-        while len(checked) > 1 and checked[0].truth is not wanted and checked[0].end <= min(first + slack.late, middle):
+        while len(checked) > 1 and checked[0].truth is not wanted and checked[0].end <= latest_start:
             checked.pop(0)
     if any(span.truth is (not wanted) for span in checked):
         return Verdict.FAILS

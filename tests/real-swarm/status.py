@@ -118,7 +118,7 @@ def summary(current: dict[str, Row]) -> str:
         f"| of the {len(current)} scenarios of the library, on a real swarm with Docker Engine {engines} | scenarios |",
         "|---|---:|",
         f"| **confirmed:** all expectations hold | {counts[Status.CONFIRMED]} |",
-        f"| **partly confirmed:** some hold, and the others need requests or depend on chance "
+        f"| **partly confirmed:** some hold, and the others need requests, lack a sample or depend on chance "
         f"| {counts[Status.PARTLY_CONFIRMED]} |",
         f"| **differs:** an expectation fails | {counts[Status.DIFFERS]} |",
         f"| **not playable** | {counts[Status.NOT_PLAYABLE]} |",
