@@ -41,7 +41,7 @@ class Result:
     differences: list[Difference]
 
 
-def compare(program: str, scenario: Path, recording: Recording, seeds: int) -> list[Result]:
+def compare_sequence(program: str, scenario: Path, recording: Recording, seeds: int) -> list[Result]:
     """Tries up to so many seeds for each state."""
     results: list[Result] = []
     for at in json.loads(scenario.read_text())[CHECKPOINTS]:

@@ -19,7 +19,7 @@ from plays import Scenario, play_all
 from processes import Failure
 from refusals import refusals
 from script import ROOT, resolve
-from sequence_comparison import Result, Verdict, compare
+from sequence_comparison import Result, Verdict, compare_sequence
 from sequence_generator import file_text, generate
 
 
@@ -43,7 +43,7 @@ def main() -> int:
         return exit_code
     verdicts: Counter[Verdict] = Counter()
     for scenario in scenarios:
-        results = compare(program, scenario.file, scenario.recordings(folder)[-1], arguments.tries)
+        results = compare_sequence(program, scenario.file, scenario.recordings(folder)[-1], arguments.tries)
         print_results(scenario.file, results)
         verdicts.update(result.verdict for result in results)
     print(f"all states: {counts_text(verdicts)}")
