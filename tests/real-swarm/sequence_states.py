@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from processes import Failure, attempt
-from recording import Recording
+from recording import Recording, Store
 from values import GAP_MAX
 
 # A state has settled if it has not changed for so many seconds. That is longer than the default restart delay.
@@ -58,14 +58,26 @@ def settled_state(recording: Recording, at: float) -> Summary | None:
     if not is_quiet or at - sample["last"] > GAP_MAX or sample["state"]["leader"] is None:
         return None
     store = sample["state"]["store"]
-    # A new leader waits for such a node for half a minute, in which nothing else has to change.
-    if any(node["status"] == "unknown" for node in store["nodes"]):
+    if is_under_way(store):
         return None
     return summarize(
         [Node(node["host"] or "", node["status"], node["availability"], node["manager"]) for node in store["nodes"]],
         [Service(service["name"], service["update"], service["replicas"]) for service in store["services"]],
         [Task(task["service"], task["node"], task["state"], task["desired"]) for task in store["tasks"]],
     )
+
+
+def is_under_way(store: Store) -> bool:
+    """True while a leader waits for a node to register, or an engine starts or stops a task. Both can take long."""
+    if any(node["status"] == "unknown" for node in store["nodes"]):
+        return True
+    ready = {node["id"] for node in store["nodes"] if node["status"] == "ready"}
+    for task in store["tasks"]:
+        is_starting = task["state"] in ("assigned", "accepted", "preparing", "starting")
+        is_stopping = task["state"] == "running" and task["desired"] in ("shutdown", "remove")
+        if task["node"] in ready and (is_starting or is_stopping):
+            return True
+    return False
 
 
 def simulate(program: str, scenario: Path, until: float, seed: int) -> Simulated:

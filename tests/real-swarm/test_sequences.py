@@ -88,7 +88,11 @@ def lose_the_leader(played: Recording) -> None:
     last_sample(played)["state"]["leader"] = None
 
 
-@pytest.mark.parametrize("falsify", [change_just_before, stop_sampling, lose_the_leader])
+def begin_to_stop_a_task(played: Recording) -> None:
+    last_sample(played)["state"]["store"]["tasks"][0]["desired"] = "shutdown"
+
+
+@pytest.mark.parametrize("falsify", [change_just_before, stop_sampling, lose_the_leader, begin_to_stop_a_task])
 def test_a_state_that_has_not_settled_does_not_pass(falsify: Callable[[Recording], None]) -> None:
     assert compare_falsified(falsify).verdict == Verdict.UNSETTLED
 
