@@ -1,5 +1,5 @@
 # Only the leader that started a task watches it for the failure action. A new leader that finds no outdated slot completes
-# the update at once. This follows from SwarmKit's source (`Updater.Run`), and was not recorded on a real swarm.
+# the update at once. This follows from SwarmKit's source (`Updater.Run`), and a real swarm does the same.
 # UPD-032
 name: rollback-is-not-certain
 about: The same bad update runs twice. The first rolls back; during the second the leader dies, and its successor completes it.

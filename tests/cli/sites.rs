@@ -57,11 +57,11 @@ fn designs_are_ranked_as_their_users_would_rank_them() {
 fn the_chart_of_harm_shows_what_a_site_has_lost() {
     let folder = folder("site-chart");
     fs::copy(stacks().join("site.yml"), folder.join("site.yml")).expect("it can be copied");
-    let result = json(&folder, "run site.yml --mtbf 5d --until 10d --no-advice --report out");
+    let result = json(&folder, "run -c site.yml shop --mtbf 5d --until 10d --no-advice --report out");
     let chart = fs::read_to_string(folder.join("out/harm.svg")).expect("a long run has this chart");
     let site = &result["sites"][0];
     let title = format!("Site {}: cumulative lost requests", site["name"].as_str().expect("it has a name"));
-    assert!(chart.contains(&title) && chart.contains("lost data (site_db)"), "{chart}");
+    assert!(chart.contains(&title) && chart.contains("lost data (shop_db)"), "{chart}");
     // The site is far below one nine, while each of its services alone is far above.
     assert!(site["availability"].as_f64() < Some(0.9));
     assert!(chart.contains("An availability of 90 % allows"));

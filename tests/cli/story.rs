@@ -41,7 +41,7 @@ fn a_cut_has_one_name_and_only_time_without_a_leader_counts() {
     let rows: Vec<String> = rows.map(|row| row.split_whitespace().collect::<Vec<_>>().join(" ")).collect();
     let expected = [
         "time without a leader cut between az1 and [az2, az3] at 60 s, m2 12.361 s",
-        "time without a leader recovery of the network between az1 and [az2, az3] at 180 s, m3 33.045 s",
+        "time without a leader recovery of the network between az1 and [az2, az3] at 180 s, m3 31.209 s",
     ];
     assert_eq!(rows, expected);
 }

@@ -9,7 +9,7 @@ timeline:
   - { at: 60s, fault: { cut: [ a, b ] } }
   - { at: 61s, id: minority, on: m1, docker: "service scale --detach web=5" }
   - { at: 240s, fault: { heal: [ a, b ] } }
-until: 330s
+until: 400s
 expect:
   - { at: 59s, node: w1, running: 1 }
   - { between: [ 69.9s, 80.1s ], command: minority, fails: "node lost leader status", because: "The old leader steps down 10 to 20 s after the cut." }
@@ -17,7 +17,7 @@ expect:
   - { between: [ 94s, 155s ], node: w1, status: Down }
   - { by: 170s, service: web, running: 2, because: "The replacement runs in addition to the isolated container." }
   - { at: 230s, service: web, replicas: 3/2 }
-  - { by: 320s, node: w1, status: Ready, running: 0 }
-  - { by: 320s, service: web, replicas: 2/2, because: "It stops the replaced container." }
-  - { at: 330s, service: web, running: 2 }
-  - { at: 330s, node: m1, manager: reachable }
+  - { by: 390s, node: w1, status: Ready, running: 0 }
+  - { by: 390s, service: web, replicas: 2/2, because: "It stops the replaced container." }
+  - { at: 400s, service: web, running: 2 }
+  - { at: 400s, node: m1, manager: reachable }

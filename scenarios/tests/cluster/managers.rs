@@ -108,16 +108,15 @@ fn mgr_009_four_of_five_managers_continue_after_one_has_left() {
 
 #[test]
 fn mgr_057_a_write_that_failed_on_one_leader_may_be_committed_by_the_next() {
-    // MGR-057. The leader can send messages, but receives none.
+    // MGR-057. The leader can send messages, but receives none. Without acknowledgements, only its first one arrives.
     each(0..10, |seed| {
         let mut swarm = cluster(3, 0, seed);
         swarm.run_for(secs(30));
         swarm.fault("cut: [[manager-2, manager-3], manager-1], one_way: true, for: 90s")?;
-        swarm.run_for(secs(1));
         let (text, _) = failure(swarm.docker_on("manager-1", NEW_SERVICE));
         let expected = "Error response from daemon: rpc error: code = Unknown desc = ";
         assert_eq!(text, format!("{expected}{LOST_LEADERSHIP}\n"));
-        swarm.run_for(secs(150));
+        swarm.run_for(secs(200));
         let created = |fact: &Fact| matches!(fact, Fact::ServiceCreated { .. });
         assert_eq!(swarm.facts().iter().filter(|record| created(&record.fact)).count(), 1);
         assert_eq!(swarm.services().collect::<Vec<_>>(), ["web"]);

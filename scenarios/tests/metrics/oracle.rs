@@ -304,8 +304,16 @@ fn incident(task: &TaskAt<'_>, now: SimTime, trace: &Trace<'_>) -> Option<(Optio
                     && damage.hosts().iter().any(|host| fault.hosts().contains(host))
             })
         };
+        let has_effect = |fault: &FactRecord| {
+            let mut facts = trace.recording.facts.iter();
+            !facts.any(|other| other.cause == fault.id && matches!(other.fact, Fact::WithoutEffect(_)))
+        };
         let mut earlier = trace.recording.facts.iter().filter(|earlier| earlier.id < record.id);
-        if fault.is_repair() { earlier.rfind(is_damage) } else { Some(record) }
+        if fault.is_repair() {
+            earlier.rfind(|earlier| is_damage(earlier) && has_effect(earlier))
+        } else {
+            Some(record)
+        }
     });
     // A fault of another host only decides when a task stops that was given up with its node.
     let hosts = fault.and_then(|fault| trace.recording.census.fault(fault)).map_or(&[][..], FaultKind::hosts);
@@ -341,11 +349,11 @@ fn check_time_to_lead(measurements: &[&Measurement], trace: &Trace<'_>, has_lead
         let (first, host) =
             takeovers.iter().find(|(record, _)| record.id > fault).expect("a leader took over");
         let applied = trace.recording.census.faults().get(fault).expect("faults are kept");
-        // A leader with a full disk works until it steps down.
+        // After a full disk or the repair of a link, a leader works until it steps down.
         let steps_down = |record: &&FactRecord| {
             matches!(
                 (&*applied.kind, &record.fact),
-                (FaultKind::DiskFull { .. }, Fact::Leadership { active: false, .. })
+                (FaultKind::DiskFull { .. } | FaultKind::Heal { .. }, Fact::Leadership { active: false, .. })
             ) && (fault..first.id).contains(&record.id)
         };
         let struck = trace.recording.facts.iter().find(steps_down).map_or(applied.time, |record| record.time);
