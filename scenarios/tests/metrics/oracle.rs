@@ -304,6 +304,9 @@ fn incident(task: &TaskAt<'_>, now: SimTime, trace: &Trace<'_>) -> Option<(Optio
                     && damage.hosts().iter().any(|host| fault.hosts().contains(host))
             })
         };
+        if let FaultKind::Heal { .. } = fault {
+            return trace.recording.fact(trace.fault_blamed_for(last)?.id);
+        }
         let has_effect = |fault: &FactRecord| {
             let mut facts = trace.recording.facts.iter();
             !facts.any(|other| other.cause == fault.id && matches!(other.fact, Fact::WithoutEffect(_)))
