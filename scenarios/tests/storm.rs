@@ -60,13 +60,8 @@ fn storms_are_excused_for_what_the_real_system_does_as_well() {
     for (seed, minutes, excuse) in [
         // For three minutes, managers that cannot win delay the only one that can.
         (6_182, 10, Excuse::LateLeader),
-        // A new leader drops the reports of two nodes that are Ready again, so they stay Unknown.
-        (17_068, 60, Excuse::KeepsOldState),
-        // The leader drops the report that the old node of a machine with a new disk is lost.
-        (1_708, 10, Excuse::StaysReady),
-        // A manager was isolated while an engine restarted, so it still lists the engine's old process. The new process
-        // hears of the old one last, and mistakes it for its successor.
-        (50_754, 60, Excuse::ConsidersItselfGone),
+        // The heartbeat of a node's old session expires just when the node registers again.
+        (2_175, 10, Excuse::StaysDown),
     ] {
         let outcome = outcome(seed, minutes, Sabotage::default());
         assert!(outcome.failure.is_none(), "storm {seed}: {:?}", outcome.failure);
