@@ -50,12 +50,13 @@ impl SimulatedCluster {
         let is_open = is_open(&self.net, direction);
         let Some(resumption) = self.stalls.retransmit(effects.now(), direction, is_open) else { return };
         for envelope in resumption.messages {
-            match envelope.message {
-                RpcMessage::Request { call, .. } if resumption.is_reset => {
-                    let failure = RpcMessage::Answer { call, answer: Err(CallError::Reset) };
-                    self.route(direction.to, direction.from, envelope.cause, failure, effects);
-                }
-                _ => self.transmit(envelope, effects),
+            if resumption.is_reset
+                && let RpcMessage::Request { call, .. } = envelope.message
+            {
+                let failure = RpcMessage::Answer { call, answer: Err(CallError::Reset) };
+                self.route(direction.to, direction.from, envelope.cause, failure, effects);
+            } else {
+                self.transmit(Box::new(envelope), effects);
             }
         }
     }

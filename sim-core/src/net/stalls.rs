@@ -70,14 +70,14 @@ struct Stall {
     /// Raft's messages and health checks, each with the time at which its sender cancels it.
     expiring: VecDeque<(SimTime, Box<Envelope>)>,
     /// The other messages that were in flight when the link was cut, and those that were sent later.
-    in_flight: Vec<Box<Envelope>>,
-    queued: Vec<Box<Envelope>>,
+    in_flight: Vec<Envelope>,
+    queued: Vec<Envelope>,
 }
 
 /// The end of a stall.
 pub(crate) struct Resumption {
     /// What has waited, in order.
-    pub(crate) messages: Vec<Box<Envelope>>,
+    pub(crate) messages: Vec<Envelope>,
     /// True if the retransmission is answered with a reset, so that the requests among them fail.
     pub(crate) is_reset: bool,
 }
@@ -114,13 +114,14 @@ impl Stalls {
         let stall = self.stall(now, direction);
         stall.is_connecting |= opens_peer_connection(&envelope.message);
         stall.drop_expired(now);
-        match &envelope.message {
-            RpcMessage::Request {
-                request: Request::Raft { request: RaftRequest::Message(_) | RaftRequest::Health, .. },
-                ..
-            } => stall.expiring.push_back((now + RAFT_SEND_TIMEOUT, envelope)),
-            _ if is_in_flight => stall.in_flight.push(envelope),
-            _ => stall.queued.push(envelope),
+        if let RpcMessage::Request { request: Request::Raft { request, .. }, .. } = &envelope.message
+            && matches!(request, RaftRequest::Message(_) | RaftRequest::Health)
+        {
+            stall.expiring.push_back((now + RAFT_SEND_TIMEOUT, envelope));
+        } else if is_in_flight {
+            stall.in_flight.push(*envelope);
+        } else {
+            stall.queued.push(*envelope);
         }
     }
 
@@ -162,7 +163,7 @@ impl Stalls {
         stall.drop_expired(now);
         let mut messages = std::mem::take(&mut stall.in_flight);
         messages.append(&mut stall.queued);
-        messages.extend(stall.expiring.drain(..).map(|(_, envelope)| envelope));
+        messages.extend(stall.expiring.drain(..).map(|(_, envelope)| *envelope));
         let is_reset = stall.is_closed;
         self.stalls.remove(&direction);
         Some(Resumption { messages, is_reset })
