@@ -169,6 +169,7 @@ impl Collector<'_> {
         }
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other commands are refused")]
     fn add_extended(&mut self, command: &ExtendedCommand) -> Effect {
         match command {
             ExtendedCommand::Volume(VolumeCommand::List(_) | VolumeCommand::Inspect { .. }) => {

@@ -119,6 +119,7 @@ fn of_command(outcome: &CommandOutcome) -> Vec<Value> {
 }
 
 /// None for a condition that is measured with requests.
+#[expect(clippy::wildcard_enum_match_arm, reason = "other conditions of data name one state")]
 fn extended(condition: &ExtendedCondition) -> Option<Value> {
     if let ExtendedCondition::Alive(bounds) = condition {
         return Some(within("alive", *bounds));
