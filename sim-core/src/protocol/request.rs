@@ -105,7 +105,7 @@ pub(crate) enum RaftRequest {
     Message(Box<raft::Message<StoreEntry>>),
     /// Checks whether the Raft service is reachable.
     Health,
-    /// The same check, on a new connection.
+    /// Opens a new connection to a manager, and checks whether its Raft service is reachable.
     Connect,
     /// Asks for the address of a member of the Raft cluster.
     ResolveAddress(RaftId),
