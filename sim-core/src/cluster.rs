@@ -248,7 +248,7 @@ impl SimulatedCluster {
         let refusal = refused_handshake(&envelope, |host| self.host(host).node.has_expired_certificate(now));
         let host = self.hosts.get_mut(to).expect("messages go to hosts");
         if host.power == Power::Off {
-            return;
+            return self.stalls.note_unanswered(now, &envelope);
         }
         if let Some(backlog) = &mut host.frozen {
             backlog.push_back(Event::Deliver(envelope));

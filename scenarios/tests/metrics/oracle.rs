@@ -352,11 +352,14 @@ fn check_time_to_lead(measurements: &[&Measurement], trace: &Trace<'_>, has_lead
         let (first, host) =
             takeovers.iter().find(|(record, _)| record.id > fault).expect("a leader took over");
         let applied = trace.recording.census.faults().get(fault).expect("faults are kept");
-        // After a full disk or the repair of a link, a leader works until it steps down.
+        // After a full disk, the repair of a link or the boot of a manager, a leader works until it steps down.
         let steps_down = |record: &&FactRecord| {
             matches!(
                 (&*applied.kind, &record.fact),
-                (FaultKind::DiskFull { .. } | FaultKind::Heal { .. }, Fact::Leadership { active: false, .. })
+                (
+                    FaultKind::DiskFull { .. } | FaultKind::Heal { .. } | FaultKind::Restart { .. },
+                    Fact::Leadership { active: false, .. }
+                )
             ) && (fault..first.id).contains(&record.id)
         };
         let struck = trace.recording.facts.iter().find(steps_down).map_or(applied.time, |record| record.time);

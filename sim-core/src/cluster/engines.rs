@@ -51,6 +51,7 @@ impl SimulatedCluster {
 
     /// Starts a new engine process. Its components follow at once, unless there are old containers to stop.
     pub(crate) fn start_engine(&mut self, id: HostId, effects: &mut Effects) {
+        self.stall_connections_to(id, effects);
         self.host_mut(id).node.take_next_address(effects);
         self.host_mut(id).start_process(effects);
         self.begin_networks(id, effects);

@@ -1,5 +1,5 @@
 //! Holds back the messages between managers while their connection is stalled, and sends them with its next retransmission.
-use super::SimulatedCluster;
+use super::{Power, SimulatedCluster};
 use crate::model::HostId;
 use crate::net::{Direction, Net, opens_peer_connection};
 use crate::protocol::{CallError, Effects, Envelope, Event, RpcMessage};
@@ -44,11 +44,20 @@ impl SimulatedCluster {
         }
     }
 
-    /// Sends what has waited on a stalled connection, unless its link has been cut again.
+    /// A host gets power again. The other managers reach it with their next retransmission.
+    pub(super) fn stall_connections_to(&mut self, host: HostId, effects: &mut Effects) {
+        self.stalls.boot(host);
+        self.schedule_retransmissions(effects);
+    }
+
+    /// Sends what has waited on a stalled connection, unless its link has been cut again or its receiver has no power.
     pub(super) fn retransmit(&mut self, direction: Direction, effects: &mut Effects) {
         self.disturb(effects.now());
         let is_open = is_open(&self.net, direction);
-        let Some(resumption) = self.stalls.retransmit(effects.now(), direction, is_open) else { return };
+        let has_power = self.host(direction.to).power != Power::Off;
+        let Some(resumption) = self.stalls.retransmit(effects.now(), direction, is_open, has_power) else {
+            return;
+        };
         for envelope in resumption.messages {
             if resumption.is_reset
                 && let RpcMessage::Request { call, .. } = envelope.message

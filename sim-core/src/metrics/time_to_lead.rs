@@ -139,7 +139,7 @@ impl Metric for TimeToLead {
             (fault, since) = (context.fault_behind(lost).unwrap_or(fault), at);
             fault = context.blamed(fault, record.id).unwrap_or(fault);
         }
-        if let FaultKind::Heal { .. } = *fault.kind
+        if let FaultKind::Heal { .. } | FaultKind::Restart { .. } = *fault.kind
             && let Some((_, at)) = context.objects.leader_lost
         {
             // A leader works on until the connections of the returning manager resume.

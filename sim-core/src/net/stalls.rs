@@ -1,4 +1,4 @@
-//! The connections between managers that a cut has stalled (spec control-plane 3.5).
+//! The connections between managers that a cut or a power loss has stalled (spec control-plane 3.5).
 //!
 //! A manager keeps one TCP connection to each of its peers, and never replaces one that is merely silent. A packet that is not
 //! acknowledged is retransmitted with exponential backoff, and everything else waits behind it. So after a repair, each direction of
@@ -56,13 +56,19 @@ impl Direction {
     }
 }
 
+/// The first packet that has not been acknowledged, and is therefore retransmitted.
+#[derive(Clone, Copy, Debug)]
+struct LostPacket {
+    /// When it was first sent.
+    sent: SimTime,
+    /// True if it is the SYN of a new connection.
+    is_syn: bool,
+}
+
 /// A direction in which a packet has not been acknowledged.
 #[derive(Clone, Debug)]
 struct Stall {
-    /// When that packet was first sent.
-    since: SimTime,
-    /// True if it is the SYN of a new connection.
-    is_connecting: bool,
+    lost: LostPacket,
     /// True if the accepting end has closed the connection meanwhile.
     is_closed: bool,
     /// The first retransmission after the repair. None while the link is cut.
@@ -85,11 +91,15 @@ pub(crate) struct Resumption {
 /// The stalled directions of all connections between managers.
 #[derive(Clone, Debug, Default, StateDigest)]
 pub(crate) struct Stalls {
-    #[digest(items = stalls.iter().map(|(way, stall)| ((way.from, way.to), (way.heading == Heading::Back, stall.since))))]
+    #[digest(items = stalls.iter().map(|(way, stall)| ((way.from, way.to), (way.heading == Heading::Back, stall.lost.sent))))]
     stalls: SortedMap<Direction, Stall>,
+    /// The connections to hosts without power. They hold no messages, and become stalls when those hosts boot.
+    #[digest(skip = "it has no effect until it becomes a stall")]
+    unanswered: SortedMap<Direction, LostPacket>,
 }
 
 impl Stalls {
+    /// True if no messages have to wait.
     pub(crate) fn is_empty(&self) -> bool {
         self.stalls.is_empty()
     }
@@ -112,7 +122,7 @@ impl Stalls {
         is_in_flight: bool,
     ) {
         let stall = self.stall(now, direction);
-        stall.is_connecting |= opens_peer_connection(&envelope.message);
+        stall.lost.is_syn |= opens_peer_connection(&envelope.message);
         stall.drop_expired(now);
         if let RpcMessage::Request { request: Request::Raft { request, .. }, .. } = &envelope.message
             && matches!(request, RaftRequest::Message(_) | RaftRequest::Health)
@@ -125,9 +135,31 @@ impl Stalls {
         }
     }
 
+    /// Notes a message that has reached a host without power.
+    pub(crate) fn note_unanswered(&mut self, now: SimTime, envelope: &Envelope) {
+        let Some(direction) = Direction::of(envelope).filter(|way| way.heading != Heading::Back) else {
+            return;
+        };
+        let packet = LostPacket { sent: now, is_syn: opens_peer_connection(&envelope.message) };
+        if packet.is_syn || !self.unanswered.contains_key(&direction) {
+            self.unanswered.insert(direction, packet);
+        }
+    }
+
+    /// Stalls the connections that others have kept open to a host while it had no power.
+    pub(crate) fn boot(&mut self, host: HostId) {
+        for (direction, lost) in &self.unanswered {
+            if direction.to == host {
+                self.stalls.entry(*direction).or_insert_with(|| Stall::new(*lost)).is_closed |= !lost.is_syn;
+            }
+        }
+        self.unanswered.retain(|direction, _| direction.to != host);
+    }
+
     /// Forgets the directions that belong to closed connections, with their messages.
     pub(crate) fn close(&mut self, is_closed: impl Fn(Direction) -> bool) {
         self.stalls.retain(|direction, _| !is_closed(*direction));
+        self.unanswered.retain(|direction, _| !is_closed(*direction));
     }
 
     /// The next retransmission of each direction that has become open, and has none scheduled yet.
@@ -139,8 +171,8 @@ impl Stalls {
         let mut scheduled = Vec::new();
         for (direction, stall) in &mut self.stalls {
             if stall.resumes.is_none() && is_open(*direction) {
-                stall.is_closed |= !stall.is_connecting && now >= stall.since + KEEPALIVE_TIMEOUT;
-                let time = stall.next_attempt(now, direction.heading);
+                stall.is_closed |= !stall.lost.is_syn && now >= stall.lost.sent + KEEPALIVE_TIMEOUT;
+                let time = stall.lost.next_attempt(now, direction.heading);
                 stall.resumes = Some(time);
                 scheduled.push((time, *direction));
             }
@@ -148,16 +180,25 @@ impl Stalls {
         scheduled
     }
 
-    /// Handles a scheduled retransmission. If the direction `is_open`, it ends the stall.
+    /// Handles a scheduled retransmission. If the direction `is_open` and its receiver `has_power`, the messages go on.
     pub(crate) fn retransmit(
         &mut self,
         now: SimTime,
         direction: Direction,
         is_open: bool,
+        has_power: bool,
     ) -> Option<Resumption> {
         let stall = self.stalls.get_mut(&direction).filter(|stall| stall.resumes == Some(now))?;
         stall.resumes = None;
         if !is_open {
+            return None;
+        }
+        if !has_power {
+            let lost = stall.lost;
+            self.stalls.remove(&direction);
+            if direction.heading != Heading::Back {
+                self.unanswered.insert(direction, lost);
+            }
             return None;
         }
         stall.drop_expired(now);
@@ -170,31 +211,36 @@ impl Stalls {
     }
 
     fn stall(&mut self, now: SimTime, direction: Direction) -> &mut Stall {
-        self.stalls.entry(direction).or_insert_with(|| Stall {
-            since: now,
-            is_connecting: false,
+        self.stalls.entry(direction).or_insert_with(|| Stall::new(LostPacket { sent: now, is_syn: false }))
+    }
+}
+
+impl Stall {
+    fn new(lost: LostPacket) -> Self {
+        Stall {
+            lost,
             is_closed: false,
             resumes: None,
             expiring: VecDeque::new(),
             in_flight: Vec::new(),
             queued: Vec::new(),
-        })
+        }
     }
-}
 
-impl Stall {
     fn drop_expired(&mut self, now: SimTime) {
         while self.expiring.front().is_some_and(|(cancelled, _)| *cancelled <= now) {
             self.expiring.pop_front();
         }
     }
+}
 
-    fn next_attempt(&self, now: SimTime, heading: Heading) -> SimTime {
+impl LostPacket {
+    fn next_attempt(self, now: SimTime, heading: Heading) -> SimTime {
         match heading {
-            Heading::To(_) if self.is_connecting => next_syn(self.since, now),
-            Heading::To(_) => next_retransmission(self.since, now),
+            Heading::To(_) if self.is_syn => next_syn(self.sent, now),
+            Heading::To(_) => next_retransmission(self.sent, now),
             // Once the accepting end has closed the connection, answers use a new one.
-            Heading::Back => next_retransmission(self.since, now).min(self.since + USER_TIMEOUT).max(now),
+            Heading::Back => next_retransmission(self.sent, now).min(self.sent + USER_TIMEOUT).max(now),
         }
     }
 }
