@@ -12,14 +12,14 @@ timeline:
   - { at: 62s, on: m2, docker: "service scale --detach web=7" }
   - { at: 150s, id: late, on: m2, docker: "node ls" }
   - { at: 180s, fault: { restart: m1 } }
-  - { at: 210s, id: back, on: m2, docker: "node ls" }
-until: 260s
+  - { at: 310s, id: back, on: m2, docker: "node ls" }
+until: 320s
 expect:
   - { at: 59s, service: web, running: 6, replicas: 6/6 }
   - { at: 59s, node: m1, running: 1 }
   - { at: 67s, cluster: { leader: none }, because: "No manager campaigns within ten seconds of the last heartbeat." }
   - { between: [ 67s, 120s ], cluster: { leader: [ m2, m3 ] }, because: "Usually one election timeout of 10 to 19 s; a split vote takes a second one." }
-  - { never: [ 60s, 260s ], node: m2, status: Down, because: "A new leader marks every node as Unknown and waits twice as long." }
+  - { never: [ 60s, 180s ], node: m2, status: Down, because: "A new leader marks every node as Unknown and waits twice as long." }
   - { sometimes: [ 67s, 125s ], node: w1, status: Unknown, because: "A worker that keeps trying the dead manager can even be Down for a moment." }
   - { by: 150s, node: w1, status: Ready }
   - { at: 93s, node: m1, running: 1, because: "The timeout starts with the election, not with the crash." }
@@ -30,6 +30,7 @@ expect:
   - { over: [ 70s, 95s ], traffic: users, failed: 0 }
   - { command: late, prints: "m1         Down      Active         Unreachable" }
   - { by: 175s, service: web, running: { min: 6, max: 7 } }
-  - { by: 190s, node: m1, status: Ready, manager: Reachable, because: "It returns as a follower." }
-  - { command: back, prints: "m1         Ready     Active         Reachable" }
-  - { at: 260s, node: m1, running: 0, because: "Nothing moves back." }
+  - { always: [ 150s, 200s ], node: m1, manager: Unreachable, because: "The others reach it only with their next TCP retransmission." }
+  - { sometimes: [ 200s, 260s ], cluster: { leader: none }, because: "It has campaigned meanwhile, and its higher term deposes the leader." }
+  - { command: back, prints: "m1         Ready     Active" }
+  - { at: 320s, node: m1, running: 0, because: "Nothing moves back." }

@@ -12,7 +12,7 @@ cluster:
 timeline:
   - { at: 0s, id: last, docker: "node demote master" }
   - { at: 10s, id: promote, docker: "node promote worker1 worker2" }
-  - { at: 30s, fault: { crash: worker2 } }
+  - { at: 30s, fault: { stop: worker2 } }
   - { at: 40s, id: living, docker: "node demote worker1" }
   - { at: 60s, fault: { restart: worker2 } }
   - { at: 90s, id: leader, docker: "node demote master" }

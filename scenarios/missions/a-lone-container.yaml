@@ -48,9 +48,7 @@ goal:
     - { at: 40s, traffic: { name: readers, to: "blog:8081", through: manager1, rate: 5/s, for: 2s } }
   checks:
     - say: The service blog runs
-      expect:
-        - { at: 9s, service: blog, alive: { min: 1 } }
-        - { at: 9s, run: "docker service ls -f name=blog --format '{{.Image}}'", prints: nginx }
+      expect: [ { at: 9s, service: blog, alive: { min: 1 } } ]
     - say: It answers on port 8081 after the loss
       expect: [ { at: 45s, traffic: readers, failed: 0 } ]
 hints:

@@ -40,6 +40,7 @@ goal:
       - { at: 0s, docker: "service create --name logs --replicas 2 fluentd" }
   test:
     - { at: 15s, on: worker3, docker: "swarm join --token worker-token manager1:2377" }
+    - { at: 31s, docker: "node promote worker2" }
   checks:
     - say: logs runs once on each worker, and no task waits
       expect:
@@ -48,8 +49,8 @@ goal:
         - { at: 14s, node: worker2, running: 1 }
     - say: worker3 gets its own task when it joins
       expect: [ { at: 30s, service: logs, running: 3 }, { at: 30s, node: worker3, running: 1 } ]
-    - say: manager1 runs none
-      expect: [ { at: 30s, node: manager1, running: 0, availability: active } ]
+    - say: No manager runs one, not even a worker that is promoted
+      expect: [ { at: 30s, node: manager1, running: 0, availability: active }, { at: 55s, node: worker2, running: 0 } ]
 hints:
   - The mode of a service cannot be changed. Its image is `fluentd`.
   - Remove the service, and create it again. Constraints work in both modes.
@@ -59,6 +60,8 @@ solution: |
 also_right:
   - docker service rm logs; docker service create --name logs --mode global --constraint 'node.role!=manager' fluentd
 wrong:
+  - docker service rm logs; docker service create --name logs --mode global --constraint node.hostname!=manager1 fluentd
+  - docker service rm logs; docker service create --name logs --mode global --constraint node.role==worker nginx
   - docker service rm logs; docker service create --name logs --mode global fluentd
   - docker service update --detach --replicas 3 --replicas-max-per-node 1 --constraint-add node.role==worker logs
   - docker node update --availability drain manager1; docker service rm logs; docker service create --name logs --mode global fluentd

@@ -55,7 +55,6 @@ goal:
       expect:
         - { at: 19s, service: web, replicas: 3/3 }
         - { at: 19s, node: manager1, running: 0 }
-        - { at: 19s, run: "docker service ls -f name=web --format '{{.Ports}}'", prints: "8080->80" }
     - say: At least two containers run at every moment
       expect: [ { always: [ start, 50s ], service: web, alive: { min: 2 } } ]
     - say: Three run again after half a minute

@@ -45,7 +45,6 @@ goal:
       expect:
         - { at: 19s, service: db, alive: 1 }
         - { at: 19s, node: manager1, alive: 0 }
-        - { at: 19s, run: "docker service ls -f name=db --format '{{.Image}}'", prints: redis }
     - say: At most one container of db runs during the partition
       expect: [ { always: [ 19s, 110s ], service: db, alive: { max: 1 } } ]
     - say: db runs again 40 seconds after the partition

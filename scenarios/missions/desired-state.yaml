@@ -39,8 +39,8 @@ explain:
     creates those that are missing. Whatever already matches is left alone."
   - It never looks at a container. The scheduler gives each new task a node, that node's agent starts the container, and the
     dispatcher records what the agent reports.
-  - Comparing and correcting, again and again, is called reconciliation. The loop does not ask why a task is missing, so one
-    rule handles both your command and the crash.
+  - Comparing and correcting, again and again, is called reconciliation. With the default restart policy, it does not matter
+    why a task is missing, so one rule handles both your command and the crash.
 goal:
   say: Stop all containers of batch for good, but keep the service for next month. Give web four replicas, without
     interrupting the two that run.

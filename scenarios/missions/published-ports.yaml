@@ -42,10 +42,8 @@ goal:
   checks:
     - say: Every node answers on port 80
       expect: [ { over: [ 10s, 15s ], traffic: users, failed: 0 } ]
-    - say: blog has one replica, of the same image
-      expect:
-        - { at: 10s, service: blog, replicas: 1/1 }
-        - { at: 10s, run: "docker service ls --filter name=blog --format '{{.Image}}'", prints: "blog:" }
+    - say: blog has one replica
+      expect: [ { at: 10s, service: blog, replicas: 1/1 } ]
 hints:
   - "`docker service ls` shows where port 80 leads now."
   - "`docker service update` has `--publish-rm` and `--publish-add`. The port outside comes first, as in `8080:80`."

@@ -52,6 +52,7 @@ solution: docker service update --update-parallelism 3 --update-delay 0s web
 also_right:
   - docker service update --update-order start-first --update-parallelism 6 --update-delay 1s web
 wrong:
+  - docker service rm web; docker service create --name web --replicas 12 --update-parallelism 3 web:1
   - docker service update --update-parallelism 0 web
   - docker service update --update-parallelism 3 web
   - docker service update --image web:2 web

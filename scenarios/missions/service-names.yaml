@@ -56,8 +56,6 @@ goal:
       expect: [ { at: 25s, traffic: web-to-db, ok: 10 }, { at: 25s, traffic: web-to-ads, ok: 10 } ]
     - say: ads does not reach db
       expect: [ { at: 25s, traffic: ads-to-db, ok: 0 } ]
-    - say: db publishes no port
-      expect: [ { at: 10s, run: "docker service inspect --format '{{json .Endpoint}}' db", lacks: PublishedPort } ]
 hints:
   - A service can be on several networks.
   - Create a second overlay network for web and db alone.
@@ -73,6 +71,10 @@ also_right:
     docker service create --name db --network private redis
     docker service update --network-add private web
 wrong:
+  - |
+    docker network create --driver overlay backend
+    docker service update --network-add backend --publish-add mode=host,target=6379 db
+    docker service update --network-add backend web
   - docker service update --network-add frontend db
   - docker service update --publish-add 6379:6379 db
   - |

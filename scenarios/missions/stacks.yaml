@@ -55,11 +55,11 @@ goal:
     - { at: 20s, traffic: { name: users, to: "shop_web:8080", through: all, rate: 6/s, for: 5s } }
     - { at: 20s, traffic: { name: calls, to: "api:80", from: shop_web, rate: 2/s, for: 5s } }
   checks:
-    - say: The stack has three replicas of web and two of api, and no cache
+    - say: The stack has three replicas of web and two of api
       expect:
         - { at: 20s, service: shop_web, replicas: 3/3 }
         - { at: 20s, service: shop_api, replicas: 2/2 }
-        - { at: 20s, run: docker stack services shop, prints: [ shop_web, shop_api, httpd ], lacks: shop_cache }
+        - { at: 20s, run: docker stack services shop, prints: [ shop_web, shop_api ] }
     - say: web answers on port 8080
       expect: [ { over: [ 20s, 25s ], traffic: users, failed: 0 } ]
     - say: web reaches api by name
@@ -85,6 +85,13 @@ also_right:
     docker stack deploy -c shop.yml shop
     docker service rm shop_cache
 wrong:
+  - |
+    cat > shop.yml <<EOF
+    services:
+      web: { image: httpd, ports: ["8080:80"], deploy: { replicas: 3 } }
+      api: { image: nginx, deploy: { replicas: 2 } }
+    EOF
+    docker stack deploy --prune -c shop.yml shop
   - |
     cat > shop.yml <<EOF
     services:

@@ -52,7 +52,6 @@ goal:
     - say: Three nodes are Ready, and each runs a replica
       expect:
         - { at: 40s, cluster: { ready: 3 } }
-        - { at: 40s, run: "docker service ls -f name=web --format '{{.Image}}'", prints: nginx }
         - { at: 40s, node: manager1, alive: 1 }
         - { at: 40s, node: worker1, alive: 1 }
         - { at: 40s, node: worker2, alive: 1 }

@@ -44,11 +44,10 @@ goal:
     until: 1s
   test:
     - { at: 15s, docker: "service scale --detach cache=3" }
+  free: [ ports ]
   checks:
-    - say: Two containers of the image cache keep running
-      expect:
-        - { always: [ 10s, 50s ], service: cache, alive: 2 }
-        - { at: 10s, run: "docker service ls --filter name=cache --format '{{.Image}}'", prints: "cache:" }
+    - say: Two containers of cache keep running
+      expect: [ { always: [ 10s, 50s ], service: cache, alive: 2 } ]
     - say: The third task waits instead of running out of memory
       expect: [ { always: [ 17s, 50s ], service: cache, pending: 1 } ]
 hints:

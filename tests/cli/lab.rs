@@ -283,6 +283,7 @@ fn the_script_extracted_from_a_page_builds_the_cluster_that_the_page_builds() {
     let pages = [
         include_str!("../testdata/lab/steps-in-a-list.sh"),
         include_str!("../testdata/lab/placeholder-in-braces.sh"),
+        include_str!("../testdata/lab/plain-text-with-join.sh"),
         listed_machines,
         with_folder,
     ];
@@ -299,4 +300,18 @@ fn the_script_extracted_from_a_page_builds_the_cluster_that_the_page_builds() {
     }
     let script = shell(&folder, &["--extract"], pages[0]).stdout;
     assert!(script.contains("\n[worker1]$ docker swarm join --token $(ssh manager1 "), "{script}");
+}
+
+#[test]
+fn the_extracted_script_has_every_docker_command_of_a_text() {
+    let page = "# Notes\n\n```\n$ docker swarm init\n# docker node ls\n```\n\n\
+        Later, `docker service ls` and `docker service rm web` help.\n\n\
+        If you have problems, begin again:\n\n```\ndocker swarm leave --force\n```\n";
+    let transcript = "$ docker swarm init\nTo add a worker to this swarm, run the following command:\n\
+        \x20   docker swarm join \\\n    --token SWMTKN-1-a-b 192.0.2.7:2377\n\
+        The docker service command is next.\n=> docker network ls -q\n$ docker node ls\n";
+    let folder = folder("lab-every-line");
+    let [page, transcript] = [page, transcript].map(|text| shell(&folder, &["--extract"], text).stdout);
+    expect_test::expect![[""]].assert_eq(&page);
+    expect_test::expect![[""]].assert_eq(&transcript);
 }

@@ -127,6 +127,56 @@ fn marking_knows_real_ports_and_says_what_the_lab_did_not_understand() {
     assert_eq!([count(0), count(1), count(2)], [Some(0), Some(0), Some(1)]);
 }
 
+/// The results of `--check` for these solutions of a mission, and all that it prints.
+fn marks(mission: &str, solutions: &[&str]) -> (Vec<String>, ProgramOutput) {
+    let folder = folder(&format!("learn-marks-{mission}"));
+    fs::create_dir_all(folder.join("class")).expect("it can be made");
+    for (number, lines) in solutions.iter().enumerate() {
+        fs::write(folder.join(format!("class/{number:02}.sh")), lines).expect("it can be written");
+    }
+    let ran = learn(&folder, &[mission, "--check", "class"], "");
+    let rows = ran.stdout.lines().skip(1).take(solutions.len());
+    (rows.filter_map(|row| Some(row.split_whitespace().nth(1)?.to_owned())).collect(), ran)
+}
+
+#[test]
+fn what_docker_refuses_fails_and_what_only_the_lab_refuses_is_unclear() {
+    let by_docker = [
+        "docker service update --mode global web",
+        "docker service update --constraint node.role==worker web",
+        "docker service update -p 80:2368 web",
+        "docker service update --restart-delay 1 web",
+        "docker node drain worker1",
+        "docker service scale web",
+    ];
+    let by_lab = [
+        "docker network create --driver macvlan lan",
+        "docker service update --mount-add type=image,source=nginx,target=/image web",
+        "docker service update --credential-spec file://spec.json web",
+        "docker stack deploy -c on-my-laptop.yml shop",
+        "docker stats",
+    ];
+    let (results, _) = marks("who-knows-the-swarm", &[&by_docker[..], &by_lab].concat());
+    assert_eq!(results, [&["FAIL"; 6][..], &["unclear"; 5]].concat());
+}
+
+#[test]
+fn a_solution_must_leave_the_services_of_the_reference_solution() {
+    let create = "docker service create --name cache --replicas 2 --reserve-memory 3g";
+    let solutions = [
+        format!("{create} docker.io/library/cache"),
+        format!("{create} --publish 6379:6379 cache"),
+        format!("{create} nginx"),
+        format!("{create} cache; docker service create --name try nginx"),
+    ];
+    let (results, ran) = marks("where-tasks-go", &solutions.each_ref().map(String::as_str));
+    assert_eq!(results, ["pass", "pass", "FAIL", "FAIL"]);
+    reads(
+        &ran,
+        &["cache must have the image `cache:latest`, and has `nginx:latest`", "try is not part of the goal"],
+    );
+}
+
 #[test]
 fn without_input_a_mission_is_printed_up_to_its_goal() {
     let folder = folder("learn-printed");

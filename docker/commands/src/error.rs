@@ -14,6 +14,8 @@ pub struct CommandError {
     /// The key and values with which the lab shell translates `help`, if it can.
     #[doc(hidden)]
     pub hint: Option<Box<Hint>>,
+    /// True if a value or a combination is refused although docker may accept it.
+    is_limitation: bool,
 }
 
 /// The key of a hint in the files of languages, its variant, and the names that it offers.
@@ -60,7 +62,7 @@ pub enum CommandProblem {
 impl CommandError {
     /// An error about the whole line, without a hint.
     pub(crate) fn new(problem: CommandProblem) -> Self {
-        CommandError { problem, part: String::new(), help: String::new(), hint: None }
+        CommandError { problem, part: String::new(), help: String::new(), hint: None, is_limitation: false }
     }
 
     /// An invalid value of a flag.
@@ -77,6 +79,29 @@ impl CommandError {
     #[must_use]
     pub fn usage(message: &str) -> Self {
         CommandError::new(CommandProblem::Usage(message.to_owned()))
+    }
+
+    /// Marks the error as the simulator's own: docker may accept the line.
+    pub(crate) fn of_simulator(self) -> Self {
+        CommandError { is_limitation: true, ..self }
+    }
+
+    /// True if docker refuses the line too. False if only the simulator is known to refuse it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_of_docker(&self) -> bool {
+        match self.problem {
+            CommandProblem::Shell(_)
+            | CommandProblem::UnsupportedCommand(_)
+            | CommandProblem::UnsupportedFlag(_) => false,
+            CommandProblem::Empty
+            | CommandProblem::UnclosedQuote
+            | CommandProblem::UnknownCommand(_)
+            | CommandProblem::UnknownFlag(_)
+            | CommandProblem::BadValue { .. }
+            | CommandProblem::Usage(_)
+            | CommandProblem::StackFile(_) => !self.is_limitation,
+        }
     }
 
     /// Sets the part of the line that the error is about.

@@ -25,7 +25,7 @@ struct Counted {
 impl From<Exceeded> for CommandError {
     fn from(exceeded: Exceeded) -> Self {
         let hint = crate::error::Hint { key: "shell-limit", kind: exceeded.limit.name, names: String::new() };
-        CommandError::usage(&exceeded.to_string()).with_variant(hint, exceeded.help())
+        CommandError::usage(&exceeded.to_string()).of_simulator().with_variant(hint, exceeded.help())
     }
 }
 

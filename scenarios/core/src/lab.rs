@@ -205,7 +205,15 @@ impl Lab {
     ) -> Vec<internal::ExtractedCommand> {
         let mut trial = self.clone();
         trial.enter(text, client);
-        extraction::commands_of(&trial.player.shell.steps, trial.cluster(), locale)
+        extraction::commands_of(text, &trial.player.shell.steps, trial.cluster(), locale)
+    }
+
+    /// The first line of each statement of the last text that the lab could not run, although a real machine may. What docker
+    /// itself refuses is not among them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn not_understood(&self) -> &[String] {
+        &self.player.shell.not_understood
     }
 
     /// The prompt of the next line: `manager1$ `.

@@ -19,7 +19,7 @@ use stacks::Client;
 use super::health_checks::service_with_unknown_check;
 use super::ids::Solution;
 use super::stage::{Lines, Stage, node};
-use super::{Claim, Mission, Probe, RUNS, seen};
+use super::{Claim, Mission, Probe, RUNS, seen, services};
 
 /// What became of a solution.
 #[derive(Clone, Debug)]
@@ -29,6 +29,8 @@ pub struct Report {
     pub refusal: Option<String>,
     /// The result of each check of the goal.
     pub checks: Vec<CheckResult>,
+    /// How the services, their images or their ports differ from what the mission's own solution leaves, in sentences.
+    pub differences: Vec<String>,
     /// The lines that the lab did not understand, as a whole or in part. A real cluster may know them.
     pub not_understood: Vec<String>,
 }
@@ -68,13 +70,20 @@ impl Report {
     /// True if the goal is reached.
     #[must_use]
     pub fn passed(&self) -> bool {
-        self.refusal.is_none() && self.checks.iter().all(|check| check.failure.is_none())
+        self.refusal.is_none()
+            && self.differences.is_empty()
+            && self.checks.iter().all(|check| check.failure.is_none())
     }
 
     /// The report about a solution that cannot be tested, for this reason.
     #[must_use]
     pub fn refused(refusal: String) -> Self {
-        Report { refusal: Some(refusal), checks: Vec::new(), not_understood: Vec::new() }
+        Report {
+            refusal: Some(refusal),
+            checks: Vec::new(),
+            differences: Vec::new(),
+            not_understood: Vec::new(),
+        }
     }
 
     /// Why a failure may be the lab's and not the learner's, as a sentence. None if the goal is reached, or all lines have run.
@@ -196,16 +205,22 @@ impl Mission {
             Err(errors) => return Report::untestable(&errors, locale),
         };
         let hosts = lab.cluster().simulation().view().setup().hosts.len();
-        let Some(exchanges) = lab.try_enter(limits::SOLUTION_TASKS.max, solution) else {
+        let mut reference = lab.clone();
+        reference.enter(&self.solution.value, &Client::without_files());
+        if lab.try_enter(limits::SOLUTION_TASKS.max, solution).is_none() {
             return Report::refused(say!(locale, "mission-too-many-tasks", max = limits::SOLUTION_TASKS.max));
-        };
-        let report = match service_with_unknown_check(&lab).filter(|_| !self.relies_on_unknown_check()) {
+        }
+        // If the mission's own solution leaves a health check that cannot be evaluated, those of learners may, too.
+        let unknown_check =
+            service_with_unknown_check(&lab).filter(|_| service_with_unknown_check(&reference).is_none());
+        let mut report = match unknown_check {
             Some(service) => Report::refused(say!(locale, "mission-unknown-check", service)),
             None => self.try_seeds(solution, hosts, locale, stops_at_failure),
         };
-        let mistakes = exchanges.iter().filter(|exchange| exchange.is_mistake);
-        let lines = mistakes.map(|exchange| exchange.line.lines().next().unwrap_or_default().to_owned());
-        Report { not_understood: lines.collect(), ..report }
+        if report.refusal.is_none() {
+            report.differences = services::differences(&lab, &reference, &self.goal.free, locale);
+        }
+        Report { not_understood: lab.not_understood().to_vec(), ..report }
     }
 
     /// Tests a solution with each seed. The goal has so many `hosts`.
@@ -238,7 +253,7 @@ impl Mission {
                 break;
             }
         }
-        Report { refusal: None, checks, not_understood: Vec::new() }
+        Report { refusal: None, checks, differences: Vec::new(), not_understood: Vec::new() }
     }
 
     /// The lab at the time when the learner begins with the goal.
@@ -248,14 +263,6 @@ impl Mission {
         let mut lab = Lab::new(&opening.scenario, &self.file.0, &options, &Client::without_files())?;
         lab.advance_to(opening.begins);
         Ok(lab)
-    }
-
-    /// True if the mission's own solution leaves a health check that cannot be evaluated. Those of learners may, too.
-    fn relies_on_unknown_check(&self) -> bool {
-        self.lab_of_goal().is_ok_and(|mut lab| {
-            lab.enter(&self.solution.value, &Client::without_files());
-            service_with_unknown_check(&lab).is_some()
-        })
     }
 
     /// The value of each name in the goal's `any` for a run. The run is read as a mixed-radix number, so each

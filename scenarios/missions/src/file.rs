@@ -94,6 +94,8 @@ tables! {
         test: Vec<YamlNode>,
         /// What must hold.
         checks: Spanned<Vec<GoalCheckFile>>,
+        /// What may differ from the result of `solution`: `services`, `images` or `ports`.
+        free: Option<NameList>,
         /// What the learner reads when the goal is reached.
         done: Option<YamlText>,
     }

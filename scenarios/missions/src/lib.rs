@@ -9,6 +9,7 @@
 //! | `stage` | makes scenarios from the parts of a mission, and reports their errors in its file |
 //! | `check` | tries a solution |
 //! | `ids` | gives a solution the IDs of another seed |
+//! | `services` | compares the services that a solution leaves with those of the mission's own |
 //! | `claims` | reads and tests what must come out under Kubernetes |
 //! | `seen` | says what a failed check saw |
 //! | `verify` | tests a mission itself |
@@ -20,6 +21,7 @@ mod health_checks;
 mod ids;
 mod read;
 mod seen;
+mod services;
 mod stage;
 mod verify;
 
@@ -29,6 +31,7 @@ use sim_core::kernel::{SimDuration, SimTime};
 
 pub use self::check::{CheckResult, Failure, Report};
 use self::claims::Claim;
+use self::services::Aspect;
 use self::stage::Stage;
 pub use self::verify::Flaw;
 
@@ -111,6 +114,8 @@ pub struct Goal {
     any: Vec<(String, Vec<String>)>,
     /// The entries of the timeline that follow the learner's lines.
     test: Vec<YamlNode>,
+    /// What may differ from the result of the mission's own solution.
+    free: Vec<Aspect>,
 }
 
 /// A part of a goal.

@@ -5,7 +5,7 @@ use scenarios_core::internal::{
 use scenarios_core::{Problem, ScenarioErrors, limits, suggest, text_of, units};
 use sim_core::kernel::{SimDuration, SimTime};
 
-use super::{Check, Goal, Mission, Output, Probe, RUNS, Start, Step, VIEWS, health_checks, letter};
+use super::{Aspect, Check, Goal, Mission, Output, Probe, RUNS, Start, Step, VIEWS, health_checks, letter};
 use crate::file::{GoalCheckFile, GoalFile, MissionFile, ProbeFile, StartFile, StepFile};
 
 /// How many answers a prediction has.
@@ -205,7 +205,20 @@ impl Reader<'_> {
             start: file.scenario.map_or_else(|| base.clone(), |overrides| self.start(overrides, Some(base))),
             any: any.collect(),
             test: file.test,
+            free: file.free.iter().flat_map(NameList::texts).filter_map(|name| self.aspect(name)).collect(),
         }
+    }
+
+    fn aspect(&mut self, name: &YamlText) -> Option<Aspect> {
+        let found = Aspect::NAMES.into_iter().find(|(known, _)| *known == name.value);
+        if found.is_none() {
+            self.invalid(
+                name,
+                "value",
+                suggest::help(&name.value, Aspect::NAMES.map(|(known, _)| known), "values"),
+            );
+        }
+        found.map(|(_, aspect)| aspect)
     }
 
     fn check(&mut self, file: GoalCheckFile) -> Check {

@@ -138,8 +138,8 @@ impl Mission {
             |line, problem, output: &str| flaws.push(Flaw { line, problem, output: output.to_owned() });
         let others = self.also_right.iter().map(|other| (other.at.line, other));
         for (line, solution) in [(0, &self.solution)].into_iter().chain(others) {
-            let Report { refusal, checks, .. } = self.check(&solution.value, locale);
-            if let Some(reason) = refusal {
+            let Report { refusal, checks, differences, .. } = self.check(&solution.value, locale);
+            for reason in refusal.into_iter().chain(differences) {
                 add(line, say!(locale, "mission-flaw-refused", reason), "");
             }
             for (check, result) in self.goal.checks.iter().zip(checks) {

@@ -46,7 +46,9 @@ impl SimulatedCluster {
 
     /// A host gets power again. The other managers reach it with their next retransmission.
     pub(super) fn stall_connections_to(&mut self, host: HostId, effects: &mut Effects) {
-        self.stalls.boot(host);
+        for Direction { from, to, heading } in self.stalls.boot(host) {
+            effects.outages.path_outlasts_host(from, to, heading, effects.cause());
+        }
         self.schedule_retransmissions(effects);
     }
 

@@ -13,8 +13,10 @@ use crate::protocol::{Component, Envelope, RAFT_SEND_TIMEOUT, RaftRequest, Reque
 const TIMEOUT_FIRST: SimDuration = SimDuration::from_millis(210);
 /// The timeout doubles up to this limit.
 const TIMEOUT_MAX: SimDuration = SimDuration::from_secs(120);
-/// After so many retransmissions (`tcp_retries2`) and one more timeout, the connection is closed.
-const RETRANSMISSIONS_MAX: u32 = 15;
+/// It stops doubling here if the receiver has no power: as ARP fails, each "host unreachable" undoes one step of the backoff.
+const TIMEOUT_MAX_WITHOUT_POWER: SimDuration = SimDuration::from_millis(210 << 8);
+/// The first timeout after this time closes the connection (`tcp_retries2` of 15).
+const CONNECTION_TIMEOUT: SimDuration = SimDuration::from_millis(924_600);
 /// The seconds at which an attempt to connect sends its SYN. gRPC gives it up after 20 s, and waits up to 8 s until the next one.
 const SYN_SECONDS: [u64; 5] = [0, 1, 3, 7, 15];
 const CONNECT_PERIOD: SimDuration = SimDuration::from_secs(28);
@@ -63,6 +65,8 @@ struct LostPacket {
     sent: SimTime,
     /// True if it is the SYN of a new connection.
     is_syn: bool,
+    /// The longest pause between its retransmissions.
+    timeout_max: SimDuration,
 }
 
 /// A direction in which a packet has not been acknowledged.
@@ -140,20 +144,23 @@ impl Stalls {
         let Some(direction) = Direction::of(envelope).filter(|way| way.heading != Heading::Back) else {
             return;
         };
-        let packet = LostPacket { sent: now, is_syn: opens_peer_connection(&envelope.message) };
+        let packet = LostPacket { sent: now, is_syn: opens_peer_connection(&envelope.message), timeout_max: TIMEOUT_MAX_WITHOUT_POWER };
         if packet.is_syn || !self.unanswered.contains_key(&direction) {
             self.unanswered.insert(direction, packet);
         }
     }
 
-    /// Stalls the connections that others have kept open to a host while it had no power.
-    pub(crate) fn boot(&mut self, host: HostId) {
+    /// Stalls the connections that others have kept open to a host while it had no power, and returns their directions.
+    pub(crate) fn boot(&mut self, host: HostId) -> Vec<Direction> {
+        let mut stalled = Vec::new();
         for (direction, lost) in &self.unanswered {
             if direction.to == host {
                 self.stalls.entry(*direction).or_insert_with(|| Stall::new(*lost)).is_closed |= !lost.is_syn;
+                stalled.push(*direction);
             }
         }
         self.unanswered.retain(|direction, _| direction.to != host);
+        stalled
     }
 
     /// Forgets the directions that belong to closed connections, with their messages.
@@ -211,7 +218,7 @@ impl Stalls {
     }
 
     fn stall(&mut self, now: SimTime, direction: Direction) -> &mut Stall {
-        self.stalls.entry(direction).or_insert_with(|| Stall::new(LostPacket { sent: now, is_syn: false }))
+        self.stalls.entry(direction).or_insert_with(|| Stall::new(LostPacket { sent: now, is_syn: false, timeout_max: TIMEOUT_MAX }))
     }
 }
 
@@ -238,10 +245,23 @@ impl LostPacket {
     fn next_attempt(self, now: SimTime, heading: Heading) -> SimTime {
         match heading {
             Heading::To(_) if self.is_syn => next_syn(self.sent, now),
-            Heading::To(_) => next_retransmission(self.sent, now),
+            Heading::To(_) => self.next_retransmission(now),
             // Once the accepting end has closed the connection, answers use a new one.
-            Heading::Back => next_retransmission(self.sent, now).min(self.sent + USER_TIMEOUT).max(now),
+            Heading::Back => self.next_retransmission(now).min(self.sent + USER_TIMEOUT).max(now),
         }
+    }
+
+    /// The first retransmission at or after `now`. Once the connection has been closed, the first attempt to open a new one.
+    fn next_retransmission(self, now: SimTime) -> SimTime {
+        let (mut attempt, mut timeout) = (self.sent + TIMEOUT_FIRST, TIMEOUT_FIRST);
+        while attempt < self.sent + CONNECTION_TIMEOUT {
+            if attempt >= now {
+                return attempt;
+            }
+            timeout = timeout.times(2).min(self.timeout_max);
+            attempt += timeout;
+        }
+        next_syn(attempt, now)
     }
 }
 
@@ -251,20 +271,6 @@ pub(crate) fn opens_peer_connection(message: &RpcMessage) -> bool {
         message,
         RpcMessage::Request { request: Request::Raft { request: RaftRequest::Connect, .. }, .. }
     )
-}
-
-/// The first retransmission at or after `now` of a packet that was first `sent` earlier. Once the connection has been closed, the
-/// first attempt to open a new one.
-fn next_retransmission(sent: SimTime, now: SimTime) -> SimTime {
-    let (mut attempt, mut timeout) = (sent + TIMEOUT_FIRST, TIMEOUT_FIRST);
-    for _ in 0..RETRANSMISSIONS_MAX {
-        if attempt >= now {
-            return attempt;
-        }
-        timeout = timeout.times(2).min(TIMEOUT_MAX);
-        attempt += timeout;
-    }
-    next_syn(attempt, now)
 }
 
 /// The first SYN at or after `now` of attempts to connect that `began` at some time.
@@ -281,6 +287,10 @@ mod tests {
 
     fn seconds_until(next: fn(SimTime, SimTime) -> SimTime, repaired: u64) -> u64 {
         next(SimTime::ZERO, SimTime::from_secs(repaired)).since(SimTime::ZERO).as_secs()
+    }
+
+    fn next_retransmission(sent: SimTime, now: SimTime) -> SimTime {
+        LostPacket { sent, is_syn: false, timeout_max: TIMEOUT_MAX }.next_retransmission(now)
     }
 
     #[test]

@@ -129,6 +129,7 @@ pub(crate) fn check(which: &Which) -> Result<String, String> {
     let answer = json!({
         "passed": report.passed(),
         "refusal": report.refusal,
+        "differences": report.differences,
         "doubt": report.doubt(locale),
         "failures": report.checks.iter().map(failure).collect::<Vec<_>>(),
         "done": mission.goal.done.as_ref().filter(|_| report.passed()),

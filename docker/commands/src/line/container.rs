@@ -114,7 +114,7 @@ pub(super) fn option_changes(
 pub(super) fn published(flag: &str, texts: &[String]) -> Result<Vec<PortConfig>, CommandError> {
     let mut all = Vec::new();
     for text in texts {
-        all.extend(ports::ports(text).map_err(|error| CommandError::value(flag, text, &error))?);
+        all.extend(ports::ports(text).map_err(|error| CommandError::value(flag, text, &error.reason))?);
     }
     Ok(all)
 }
@@ -154,7 +154,7 @@ pub(super) fn network(text: &str) -> Result<NetworkReference, Refused> {
                 _ => return refused("invalid key value pair format in driver options"),
             },
             Some((key @ ("ip" | "ip6" | "mac-address" | "link-local-ip" | "gw-priority"), _)) => {
-                return refused(format!("docker ignores `{key}` for services: leave it out"));
+                return values::not_simulated(format!("docker ignores `{key}` for services: leave it out"));
             }
             Some((key, _)) => return refused(format!("invalid field key {key}")),
             None => return refused(format!("invalid field {field}")),

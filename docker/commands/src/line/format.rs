@@ -38,7 +38,7 @@ pub(super) fn of_engine(text: Option<&str>) -> Result<Option<Template>, CommandE
 
 fn refusal(error: TemplateError) -> CommandError {
     let TemplateError { part, reason, instead } = error;
-    let error = CommandError::value(FLAG, &part, reason);
+    let error = CommandError::value(FLAG, &part, reason).of_simulator();
     if instead.is_empty() { error } else { error.with_hint("shell-hint-template", &instead) }
 }
 
@@ -58,7 +58,8 @@ pub(super) fn check_template(
         let path = match part {
             TemplatePart::Value(path) | TemplatePart::Line(path) if path.names.is_empty() => {
                 let error =
-                    CommandError::value(FLAG, &path.to_string(), "the whole object has no plain text");
+                    CommandError::value(FLAG, &path.to_string(), "the whole object has no plain text")
+                        .of_simulator();
                 return Err(error.suggesting("{{json .}}"));
             }
             TemplatePart::Each { list, .. } if is_list => {
@@ -66,7 +67,8 @@ pub(super) fn check_template(
                     FLAG,
                     &list.to_string(),
                     "this command prints plain texts, not lists",
-                );
+                )
+                .of_simulator();
                 return Err(error.suggesting(&format!("{{{{{list}}}}}")));
             }
             TemplatePart::Text(_) => continue,
@@ -78,7 +80,7 @@ pub(super) fn check_template(
         let Some(first) = path.names.first() else { continue };
         let is_method = is_list && first == "Label" && known.contains(&"Labels");
         if !known.contains(&first.as_str()) && !is_method {
-            let error = CommandError::value(FLAG, &path.to_string(), "unknown field");
+            let error = CommandError::value(FLAG, &path.to_string(), "unknown field").of_simulator();
             return Err(error.offering(first, &known, "fields"));
         }
         if is_list && path.names.len() > 1 {

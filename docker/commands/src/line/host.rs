@@ -141,7 +141,9 @@ fn check_filters(listing: &Listing) -> Result<(), CommandError> {
             "exited" if value.parse::<i32>().is_err() => return Err(wrong("expected an exit code")),
             _ if FILTERS.contains(&key.as_str()) => {}
             _ => {
-                return Err(wrong("this filter is not supported").offering("", &FILTERS, "filters"));
+                return Err(wrong("this filter is not supported")
+                    .of_simulator()
+                    .offering("", &FILTERS, "filters"));
             }
         }
     }

@@ -40,7 +40,7 @@ pub(super) fn mount(text: &str) -> Result<Mount, Refused> {
                 set_option(&mut mount, option, value);
             }
             (_, None) => return refused(format!("invalid field '{field}' must be a key=value pair")),
-            _ => return refused(format!("the option `{key}` is not supported")),
+            _ => return values::not_simulated(format!("the option `{key}` is not supported")),
         }
     }
     if let Some((option, kind)) = foreign_option(&mount) {
@@ -69,7 +69,9 @@ fn checked(option: &str, value: &str) -> Result<String, Refused> {
     };
     match option {
         "volume-nocopy" => boolean(value).map(|value| value.to_string()),
-        "tmpfs-size" => values::size(value).map(|bytes| bytes.to_string()).map_err(|error| error.to_string()),
+        "tmpfs-size" => {
+            values::size(value).map(|bytes| bytes.to_string()).or_else(|error| refused(error.to_string()))
+        }
         "tmpfs-mode" => match u32::from_str_radix(value, 8) {
             Ok(mode) => Ok(mode.to_string()),
             Err(_) => refused(format!("invalid value for {option}: {value}")),
@@ -102,7 +104,7 @@ fn kind(text: &str) -> Result<MountKind, Refused> {
         "tmpfs" => Ok(MountKind::Tmpfs),
         "npipe" => Ok(MountKind::NamedPipe),
         "cluster" => Ok(MountKind::Cluster),
-        "image" => refused("mounts of images are not supported: use bind, volume or tmpfs"),
+        "image" => values::not_simulated("mounts of images are not supported: use bind, volume or tmpfs"),
         _ => refused(format!("unknown type `{text}`: expected bind, volume, tmpfs, npipe or cluster")),
     }
 }

@@ -114,8 +114,9 @@ impl NetworkArgs {
                         "only overlay and bridge networks are simulated"
                     };
                     let drivers: &[&str] = if ingress { &["overlay"] } else { &["bridge", "overlay"] };
-                    return Err(CommandError::value("--driver", &driver, reason)
-                        .offering(&driver, drivers, "drivers"));
+                    let error = CommandError::value("--driver", &driver, reason)
+                        .offering(&driver, drivers, "drivers");
+                    return Err(if ingress { error } else { error.of_simulator() });
                 }
                 let annotations = Annotations { name: network, labels: label.into_iter().collect() };
                 let spec = NetworkSpec {
@@ -149,7 +150,8 @@ fn checked(listing: Listing) -> Result<Listing, CommandError> {
     for (key, value) in &listing.filters {
         if key == "dangling" {
             let error =
-                CommandError::value("--filter", &format!("{key}={value}"), "this filter is not supported");
+                CommandError::value("--filter", &format!("{key}={value}"), "this filter is not supported")
+                    .of_simulator();
             return Err(error
                 .with_hint("shell-hint-used-networks", "`service inspect` shows the networks of a service"));
         }

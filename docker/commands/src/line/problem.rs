@@ -4,6 +4,7 @@ use std::error::Error as _;
 use clap::Command;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 
+use super::values::Refused;
 use super::{CommandError, unsupported};
 use crate::error::CommandProblem;
 use crate::suggest;
@@ -131,6 +132,13 @@ fn bad_value(argument: &str, value: &str, error: &clap::Error) -> CommandError {
         None => "unexpected type".to_owned(),
     };
     let refusal = CommandError::value(name, value, &reason);
+    if error
+        .source()
+        .and_then(|source| source.downcast_ref::<Refused>())
+        .is_some_and(|refused| refused.is_limitation)
+    {
+        return refusal.of_simulator();
+    }
     let Some(unit) = error.source().and_then(|source| source.downcast_ref::<UnitError>()) else {
         return refusal;
     };

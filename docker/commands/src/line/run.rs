@@ -173,7 +173,7 @@ impl CreateArgs {
         }
         let mut words = self.image_and_args.into_iter();
         let image = words.next().expect("the parser demands an image");
-        image::reference(&image).map_err(|reason| CommandError::usage(&reason).about(&image))?;
+        image::reference(&image).map_err(|reason| CommandError::usage(&reason.reason).about(&image))?;
         let mut ports = self.publish.concat();
         if self.publish_all {
             publish_all(&mut ports, &image, &self.expose);
@@ -255,7 +255,7 @@ pub(super) fn publish_all(ports: &mut Vec<HostPort>, image: &str, exposed: &[u16
 
 fn network(text: &str) -> Result<NetworkRequest, Refused> {
     if text.starts_with("container:") {
-        return refused("the networks of another container cannot be shared here");
+        return values::not_simulated("the networks of another container cannot be shared here");
     }
     let (addresses, fields): (Vec<&str>, Vec<&str>) =
         text.split(',').partition(|field| field.starts_with("ip="));
@@ -294,7 +294,7 @@ pub(super) fn host_ports(text: &str) -> Result<Vec<HostPort>, Refused> {
     let (address, rest) = match text.split_once(':').filter(|(_, rest)| rest.contains(':')) {
         Some(("", rest)) => (Ipv4Addr::UNSPECIFIED, rest),
         Some(_) if text.starts_with('[') => {
-            return refused("IPv6 addresses are not simulated: leave the address out");
+            return values::not_simulated("IPv6 addresses are not simulated: leave the address out");
         }
         Some((address, rest)) => {
             (address.parse().or_else(|_| refused(format!("invalid IP address: {address}")))?, rest)
@@ -304,7 +304,9 @@ pub(super) fn host_ports(text: &str) -> Result<Vec<HostPort>, Refused> {
     let mut ports = ports::ports(rest)?;
     // Of a range for one port, the engine takes a free one.
     if ports.len() > 1 && ports[0].target_port == ports[1].target_port {
-        return refused("a range of host ports for one port is not simulated: give one, or leave it out");
+        return values::not_simulated(
+            "a range of host ports for one port is not simulated: give one, or leave it out",
+        );
     }
     Ok(ports.drain(..).map(|port| HostPort { address, port }).collect())
 }

@@ -96,7 +96,7 @@ impl StackArgs {
                 StackCommand::Deploy(Box::new(deploy))
             }
             StackArgs::Rm { detach: Some(false), .. } => {
-                let error = CommandError::usage("`stack rm` cannot wait for the tasks to end");
+                let error = CommandError::usage("`stack rm` cannot wait for the tasks to end").of_simulator();
                 return Err(error.with_hint(
                     "shell-hint-detach",
                     "leave out `--detach=false`, and write the next command later",
@@ -112,7 +112,7 @@ impl StackArgs {
             }
             StackArgs::Ps { flags, stack } => StackCommand::Tasks { stack, listing: flags.into_listing()? },
             StackArgs::Config { skip_interpolation: true, .. } => {
-                let error = CommandError::usage("`--skip-interpolation` is not supported");
+                let error = CommandError::usage("`--skip-interpolation` is not supported").of_simulator();
                 return Err(
                     error.with_hint("shell-hint-interpolation", "leave it out: unset variables are empty")
                 );
@@ -136,7 +136,7 @@ fn read<'a>(
     let mut names = Vec::new();
     for list in lists {
         let fields = csv::fields(list);
-        names.extend(fields.map_err(|refused| CommandError::value("--compose-file", list, &refused))?);
+        names.extend(fields.map_err(|refused| CommandError::value("--compose-file", list, &refused.reason))?);
     }
     let Some(first) = names.first() else {
         let error = CommandError::usage("specify a Compose file (with --compose-file)");
@@ -225,6 +225,7 @@ pub fn deploy_of_objects(
 /// An error in a stack file as an error of the command that names it.
 fn refusal(detailed: DetailedError) -> CommandError {
     let DetailedError { error, detail, hint, .. } = detailed;
+    let is_limitation = matches!(detail, Some(ErrorDetail::Limit(_)));
     let (key, kind, names) = match (detail, hint) {
         (Some(ErrorDetail::Limit(exceeded)), _) => ("shell-limit", exceeded.limit.name, String::new()),
         (_, Some(hint)) => ("shell-hint-stack", hint.kind, hint.names),
@@ -232,5 +233,6 @@ fn refusal(detailed: DetailedError) -> CommandError {
     };
     let at = error.at.map(|at| format!("{}:{}:{}: ", at.file, at.line, at.column)).unwrap_or_default();
     let problem = CommandProblem::StackFile(format!("{at}{}", error.message.trim_end()));
-    CommandError::new(problem).with_variant(Hint { key, kind, names }, &error.help)
+    let error = CommandError::new(problem).with_variant(Hint { key, kind, names }, &error.help);
+    if is_limitation { error.of_simulator() } else { error }
 }

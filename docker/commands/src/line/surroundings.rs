@@ -68,7 +68,7 @@ impl<'a> Surroundings<'a> {
                 }
                 FileError::Other(_) => "check that the path names the right file",
             };
-            CommandError { part: name.to_owned(), ..problem.with_help(help) }
+            problem.with_help(help).about(name)
         })
     }
 }

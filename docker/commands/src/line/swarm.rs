@@ -82,7 +82,7 @@ pub(super) struct OwnAddresses {
 impl OwnAddresses {
     /// The address at which the manager listens.
     fn listen(self, find_host: FindHost<'_>) -> Result<Option<Advertised>, CommandError> {
-        let refused = |flag, text: &str, reason| Err(CommandError::value(flag, text, reason));
+        let refused = |flag, text: &str, reason| Err(CommandError::value(flag, text, reason).of_simulator());
         if let Some(text) = self.data_path_addr.as_ref().filter(|text| !is_interface(text)) {
             let reason =
                 "expected an interface such as eth0: a simulated host has one address, also for containers";

@@ -29,7 +29,7 @@ impl NetworkingFlags {
             let error = CommandError::usage(
                 "`--force-new-cluster` with another data path port or address pool is not simulated",
             );
-            return Err(error.with_hint(
+            return Err(error.of_simulator().with_hint(
                 "shell-hint-pools",
                 "leave these flags out to keep those of the swarm; to change them, create a new swarm",
             ));

@@ -9,11 +9,41 @@ use super::CommandError;
 use crate::units::{self, Quantity, UnitError, UnitFault};
 
 /// The reason why a value is rejected.
-pub(super) type Refused = String;
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Refused {
+    pub(super) reason: String,
+    /// True if docker may accept the value.
+    pub(super) is_limitation: bool,
+}
 
-/// A rejection as the result of a parser.
+impl From<String> for Refused {
+    fn from(reason: String) -> Self {
+        Refused { reason, is_limitation: false }
+    }
+}
+
+impl From<Refused> for String {
+    fn from(refused: Refused) -> Self {
+        refused.reason
+    }
+}
+
+impl std::fmt::Display for Refused {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str(&self.reason)
+    }
+}
+
+impl std::error::Error for Refused {}
+
+/// The result of a parser for a value that docker rejects too.
 pub(super) fn refused<T>(reason: impl Into<String>) -> Result<T, Refused> {
-    Err(reason.into())
+    Err(reason.into().into())
+}
+
+/// The result of a parser for a value that only the simulator is known to reject.
+pub(super) fn not_simulated<T>(reason: impl Into<String>) -> Result<T, Refused> {
+    Err(Refused { reason: reason.into(), is_limitation: true })
 }
 
 /// The value of a boolean flag, as Go parses booleans.
@@ -30,7 +60,7 @@ pub(super) fn boolean(text: &str) -> Result<bool, Refused> {
 pub(super) fn heartbeat(text: &str) -> Result<SimDuration, Refused> {
     let period = duration(text).map_err(|error| error.to_string())?;
     if !period.is_zero() && period <= HEARTBEAT_EPSILON {
-        return refused(format!("the simulator needs a period longer than {HEARTBEAT_EPSILON}"));
+        return not_simulated(format!("the simulator needs a period longer than {HEARTBEAT_EPSILON}"));
     }
     Ok(period)
 }
@@ -142,7 +172,7 @@ pub(super) fn decimal_replicas(text: &str) -> Result<u64, Refused> {
 
 fn at_most_replicas_max(replicas: u64) -> Result<u64, Refused> {
     let limit = &stacks::limits::REPLICAS;
-    limit.check(replicas).or_else(|_| refused(format!("the maximum is {}", limit.max)))
+    limit.check(replicas).or_else(|_| not_simulated(format!("the maximum is {}", limit.max)))
 }
 
 /// A whole number that may be negative.

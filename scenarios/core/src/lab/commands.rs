@@ -4,6 +4,7 @@ mod bind_mounts;
 mod builtins;
 mod compose;
 mod containers;
+mod copying;
 mod curl;
 mod dns;
 mod docker;
@@ -47,7 +48,7 @@ const ON_HOSTS: &[(&[&str], Command)] = &[
     (&["docker"], docker::docker),
     (&["docker-compose"], compose::compose),
     (&["ssh"], hosts::ssh),
-    (&["scp"], files::scp),
+    (&["scp"], copying::scp),
     (&["hostnamectl"], naming::hostname),
     (&["ss", "netstat", "lsof"], interfaces::sockets),
     (&["docker-machine"], machine::docker_machine),
@@ -92,7 +93,8 @@ const COMMANDS: &[(&[&str], Command)] = &[
     (&["tee"], files::tee),
     (&["mkdir"], places::mkdir),
     (&["touch"], files::touch),
-    (&["cp", "mv"], files::copy),
+    (&["cp"], copying::cp),
+    (&["mv"], copying::mv),
     (&["ls"], files::ls),
     (&["rm"], files::rm),
     (&["grep", "egrep"], filters::grep),

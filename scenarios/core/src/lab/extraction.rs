@@ -1,17 +1,19 @@
 //! The commands that the shell would run for a pasted text, as a list that a user can check and change.
+use std::ops::Range;
+
 use reports::locale::Locale;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::HostId;
 use sim_core::model::setup::Printed;
 
 use super::job::Job;
-use super::statements::{Flaw, Statement};
+use super::page::docker_commands;
+use super::statements::{Flaw, Statement, lines_of};
 use crate::Cluster;
 
 /// The remarks that say what of a page is not among its commands.
-const LEFT_OUT: [&str; 10] = [
+const LEFT_OUT: [&str; 9] = [
     "shell-page-block",
-    "shell-page-comment",
     "shell-page-inline",
     "shell-page-no-file",
     "shell-page-offered",
@@ -29,7 +31,7 @@ pub struct ExtractedCommand {
     pub host: Option<String>,
     /// Its lines.
     pub text: String,
-    /// True if it cannot run as it is, because it has a placeholder.
+    /// True if the shell would not run it: it has a placeholder, or seems to be output or prose.
     pub is_skipped: bool,
     /// What the shell has left out around it, or doubts, in sentences.
     pub remarks: Vec<String>,
@@ -40,6 +42,8 @@ pub struct ExtractedCommand {
 pub(super) struct Step {
     pub(super) host: Option<HostId>,
     pub(super) text: String,
+    /// Where the text has it. None for a command that the shell adds.
+    rows: Option<Range<usize>>,
     is_skipped: bool,
     /// True if it saves a block of its page, for whichever host needs the file next.
     saves_block: bool,
@@ -49,7 +53,14 @@ pub(super) struct Step {
 impl Job<'_> {
     /// Records a command that the shell runs by itself, and returns its index.
     pub(super) fn add_step(&mut self, host: Option<HostId>, text: String) -> usize {
-        self.shell.steps.push(Step { host, text, is_skipped: false, saves_block: false, notes: Vec::new() });
+        self.shell.steps.push(Step {
+            host,
+            text,
+            rows: None,
+            is_skipped: false,
+            saves_block: false,
+            notes: Vec::new(),
+        });
         self.shell.steps.len() - 1
     }
 
@@ -69,6 +80,7 @@ impl Job<'_> {
         let host = Some(self.shell.host).filter(|_| self.shell.inside.is_none() && !is_on_own_computer);
         let index = self.add_step(host, statement.text.clone());
         let step = &mut self.shell.steps[index];
+        step.rows = Some(statement.row..statement.row + statement.height);
         step.is_skipped = matches!(statement.parsed, Err(Flaw::Placeholder(_) | Flaw::NoCommands))
             || self.shell.inside.is_none() && (statement.has_container_prompt || statement.is_for_container);
         step.saves_block =
@@ -113,7 +125,59 @@ impl Job<'_> {
     }
 }
 
-pub(super) fn commands_of(steps: &[Step], cluster: &Cluster, locale: Locale) -> Vec<ExtractedCommand> {
+/// The steps of a text, and between them, as skipped steps, all its other docker commands.
+fn with_other_commands(text: &str, steps: &[Step]) -> Vec<Step> {
+    let mut texts_by_row = SortedMap::<usize, Vec<&str>>::new();
+    let mut saved_lines = SortedSet::new();
+    for step in steps {
+        for row in step.rows.clone().into_iter().flatten() {
+            texts_by_row.entry(row).or_default().push(&step.text);
+        }
+        if step.saves_block {
+            saved_lines.extend(step.text.lines().map(str::trim));
+        }
+    }
+    let lines = lines_of(text);
+    let blank_lines = text.lines().count() - lines.len();
+    let is_listed = |row: usize, command: &str| match texts_by_row.get(&row) {
+        // A sentence can have several commands, of which only some are steps.
+        Some(texts) if lines[row].matches('`').count() > 2 => texts.iter().any(|text| text.contains(command)),
+        Some(_) => true,
+        None => saved_lines.contains(lines[row].trim()),
+    };
+    let skipped = |(row, text): (usize, String)| {
+        let note = Printed::Note("shell-unlisted", vec![("name", (blank_lines + row + 1).to_string())]);
+        Step {
+            host: None,
+            text,
+            rows: Some(row..row + 1),
+            is_skipped: true,
+            saves_block: false,
+            notes: vec![note],
+        }
+    };
+    let mut others =
+        docker_commands(&lines).into_iter().filter(|(row, command)| !is_listed(*row, command)).peekable();
+    let mut all = Vec::new();
+    for step in steps {
+        let start = step.rows.as_ref().map_or(0, |rows| rows.start);
+        while let Some(other) = others.next_if(|(row, _)| *row < start) {
+            all.push(skipped(other));
+        }
+        all.push(step.clone());
+    }
+    all.extend(others.map(skipped));
+    all
+}
+
+/// The list for a `text`, for which the shell has run these `steps`.
+pub(super) fn commands_of(
+    text: &str,
+    steps: &[Step],
+    cluster: &Cluster,
+    locale: Locale,
+) -> Vec<ExtractedCommand> {
+    let steps = with_other_commands(text, steps);
     let mut commands = Vec::new();
     let mut next_host = None;
     for step in steps.iter().rev() {

@@ -47,6 +47,8 @@ pub(super) struct Job<'a> {
     exceeded: Option<Exceeded>,
     /// True after a condition that the shell did not understand, on which no further command may depend.
     is_undecided: bool,
+    /// True after a mistake that may be the lab's: a real machine may run the line.
+    is_beyond_lab: bool,
 }
 
 impl<'a> Job<'a> {
@@ -66,6 +68,7 @@ impl<'a> Job<'a> {
             text: Budget::new(&limits::SHELL_TEXT),
             exceeded: None,
             is_undecided: false,
+            is_beyond_lab: false,
         }
     }
 
@@ -145,6 +148,9 @@ impl<'a> Job<'a> {
 
     pub(super) fn finish(mut self, exit: u8) -> Exchange {
         self.finish_step();
+        if self.is_beyond_lab {
+            self.shell.not_understood.push(self.exchange.line.lines().next().unwrap_or_default().to_owned());
+        }
         self.leave_dead_host();
         if !self.answers(self.shell.host) && self.shell.inside.is_none() {
             self.note("shell-all-off", &[("host", &self.name_of(self.shell.host))]);
@@ -223,6 +229,12 @@ impl<'a> Job<'a> {
 
     /// Reports something that the shell does not understand, without a note. Returns the exit code.
     pub(super) fn refuse(&mut self, problem: &str) -> u8 {
+        self.is_beyond_lab = true;
+        self.report_mistake(problem)
+    }
+
+    /// Reports a line that cannot run here. Alone, it means that a real machine refuses the line too. Returns the exit code.
+    pub(super) fn report_mistake(&mut self, problem: &str) -> u8 {
         self.exchange.is_mistake = true;
         self.is_undecided |= self.shell.scope.conditions > 0;
         self.exchange.output.push(Printed::Error(format!("{problem}\n")));

@@ -1,4 +1,4 @@
-//! Finds the commands and files in a tutorial that is pasted as a whole page of Markdown.
+//! Finds the commands and files in a tutorial that is pasted as a whole page, in Markdown or as plain text.
 mod blocks;
 mod fences;
 mod inline;
@@ -11,13 +11,13 @@ use sim_core::kernel::SortedSet;
 
 use self::blocks::{blocks, fences, is_prose, without_comments};
 use self::fences::Fence;
+pub(super) use self::inline::docker_commands;
 use self::inline::{note_left_out, steps};
-pub(super) use self::placeholders::fill_in_braces;
 use self::placeholders::{fill_in, placeholder};
 use self::steps::{opens_shell, stops_host};
 pub(super) use self::swarm::listed_nodes;
 use super::prose::{self, Place};
-use super::statements::{Flaw, Statement, begins_with_command, has_other_prompt};
+use super::statements::{Flaw, Statement, begins_with_command, has_other_prompt, of_lines};
 use super::vagrantfile;
 use crate::shell::quote;
 
@@ -44,7 +44,7 @@ pub(super) fn statements(lines: &[&str]) -> Option<Vec<Statement>> {
     {
         return None;
     }
-    if fences.is_empty() && (is_markdown || is_prose(lines)) {
+    if fences.is_empty() && (is_markdown || is_prose(lines) || is_plain_tutorial(lines)) {
         fences = blocks(lines);
     }
     let is_page = !fences.is_empty();
@@ -88,6 +88,16 @@ pub(super) fn statements(lines: &[&str]) -> Option<Vec<Statement>> {
         first.remarks.insert(0, ("shell-page", String::new()));
     }
     Some(statements)
+}
+
+/// True for a text that cannot be a script or a transcript, because it has both other lines than commands, and placeholders.
+fn is_plain_tutorial(lines: &[&str]) -> bool {
+    let statements = of_lines(lines, false);
+    statements.first().is_some_and(|first| first.skipped_lines > 0)
+        && statements.iter().any(|statement| {
+            statement.text.trim_start_matches("sudo ").starts_with("docker ")
+                && placeholder(&statement.text).is_some()
+        })
 }
 
 /// True for a docker command without placeholders, also if it runs through `ssh`.

@@ -167,7 +167,7 @@ impl Player {
         on_progress: &mut dyn FnMut(Progress),
     ) -> Result<(), MissingHost> {
         self.bench.advance_to(*at);
-        self.shell.steps.clear();
+        self.shell.begin_text();
         if let Some(host) = on.filter(|host| self.base.hosts.get(*host).is_some()) {
             self.shell.move_to(host);
         }

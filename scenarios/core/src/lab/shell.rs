@@ -60,6 +60,8 @@ pub struct Shell {
     pub(super) bind_mounts: BindMounts,
     /// The commands that it has run for the current text.
     pub(super) steps: Vec<Step>,
+    /// The first line of each statement of that text which it could not run, although a real machine may.
+    pub(super) not_understood: Vec<String>,
     pub(super) firewalls: BTreeMap<HostId, Firewall>,
     /// The role for which each copied join token is taken.
     pub(super) token_roles: BTreeMap<String, NodeRole>,
@@ -111,6 +113,7 @@ impl Default for Shell {
             folders: SortedSet::new(),
             bind_mounts: BindMounts::default(),
             steps: Vec::new(),
+            not_understood: Vec::new(),
             firewalls: BTreeMap::new(),
             token_roles: BTreeMap::new(),
             last_token: NodeRole::Worker,
@@ -163,9 +166,15 @@ impl Shell {
     /// the shell has not written itself.
     pub fn enter(&mut self, text: &str, bench: &mut dyn Workbench, client: &Client<'_>) -> Vec<Exchange> {
         let statements = statements::split(text);
-        self.steps.clear();
+        self.begin_text();
         // Only the shell of a `Player` has a count of hosts, without which none can be missing.
         statements.iter().filter_map(|statement| self.run(statement, bench, client).ok()).collect()
+    }
+
+    /// Forgets what it has noted about the previous text.
+    pub(super) fn begin_text(&mut self) {
+        self.steps.clear();
+        self.not_understood.clear();
     }
 
     /// Runs a program in a container of a host, as `docker exec` does.

@@ -20,6 +20,8 @@ use crate::limits::{self, Exceeded};
 pub(super) struct Statement {
     /// Its first line in the text, counted from 0 without blank lines at the beginning.
     pub(super) row: usize,
+    /// The number of lines that it has there.
+    pub(super) height: usize,
     /// Its first line without the prompt.
     pub(super) first_line: String,
     /// All its lines.
@@ -82,10 +84,6 @@ pub(super) enum Flaw {
 pub(super) fn split(text: &str) -> Vec<Statement> {
     let lines = lines_of(text);
     let mut statements = page::statements(&lines).unwrap_or_else(|| of_lines(&lines, false));
-    // A text with prose or output between its commands is copied from a tutorial too.
-    if statements.first().is_some_and(|first| first.skipped_lines > 0 && !first.is_of_page) {
-        page::fill_in_braces(&mut statements);
-    }
     let joins = statements.iter().filter(|statement| statement.calls_swarm("join"));
     let joiners: SortedSet<String> = joins.filter_map(|join| join.host_names.first().cloned()).collect();
     for statement in &mut statements {
@@ -106,7 +104,8 @@ pub fn needs_guessing(text: &str) -> bool {
     split(text).first().is_some_and(|first| first.is_of_page || first.skipped_lines > 0)
 }
 
-fn lines_of(text: &str) -> Vec<&str> {
+/// The lines of a text, as the rows of statements count them.
+pub(super) fn lines_of(text: &str) -> Vec<&str> {
     text.trim_start_matches('\u{feff}').lines().skip_while(|line| line.is_empty()).collect()
 }
 
@@ -173,7 +172,8 @@ pub(super) fn of_lines(lines: &[&str], mixed: bool) -> Vec<Statement> {
         if mixed && above.is_some_and(|line| prose::begins_alternative(line)) {
             statement.remarks.push(("shell-page-offered", String::new()));
         }
-        next += 1 + statement.read(typed, &lines[next + 1..], prompted.is_some());
+        statement.height = 1 + statement.read(typed, &lines[next + 1..], prompted.is_some());
+        next += statement.height;
         let copies = directions.apply_to(&mut statement);
         statements.push(statement);
         statements.extend(copies);
@@ -240,9 +240,11 @@ fn is_container_prompt(line: &str, host_names: &[String]) -> bool {
 
 /// True if a line is the join that docker suggests in the output of the previous statement.
 fn is_suggested_join(line: &str, previous: &Statement) -> bool {
-    let is_announced = previous.pasted_output.last().is_some_and(|output| suggests_join(output));
-    line.starts_with("docker swarm join ")
-        && (is_announced || previous.calls_swarm("init") || previous.calls_swarm("join-token"))
+    let is_announced = match previous.pasted_output.last() {
+        Some(output) => suggests_join(output),
+        None => previous.calls_swarm("init") || previous.calls_swarm("join-token"),
+    };
+    line.starts_with("docker swarm join ") && is_announced
 }
 
 /// True if a line without a prompt is a command, and not output of the previous statement. `mixed` is as for
@@ -303,6 +305,7 @@ impl Statement {
     pub(super) fn of(row: usize, text: &str) -> Self {
         Statement {
             row,
+            height: 1,
             first_line: text.lines().next().unwrap_or_default().to_owned(),
             host_names: Vec::new(),
             is_straightened: false,

@@ -114,7 +114,9 @@ fn table(all: &[Marked<'_>], locale: Locale) -> Text {
     for marked @ Marked { name, report, .. } in all {
         let checks = marked.checks();
         let failed = checks.iter().zip(&report.checks).find(|(_, result)| result.failure.is_some());
-        let first = failed.map(|(check, _)| check.say.clone()).or(report.refusal.clone()).unwrap_or_default();
+        let first =
+            failed.map(|(check, _)| &check.say).or(report.refusal.as_ref()).or(report.differences.first());
+        let first = first.cloned().unwrap_or_default();
         let held = report.checks.iter().filter(|result| result.failure.is_none()).count();
         let doubt = report.doubt(locale);
         let (tone, key, first) = match report.not_understood.first() {
@@ -128,9 +130,11 @@ fn table(all: &[Marked<'_>], locale: Locale) -> Text {
             (Tone::Plain, format!("{held}/{}", checks.len())),
             (Tone::Plain, reports::on_one_line(&first)),
         ]);
-        if let Some(doubt) = doubt {
+        if doubt.is_some() || !report.differences.is_empty() {
             details.push(Tone::Heading, format!("\n{}\n", reports::on_one_line(name)));
-            details.append(prose::paragraph("  ", &doubt));
+        }
+        for remark in doubt.iter().chain(&report.differences) {
+            details.append(prose::paragraph("  ", remark));
         }
         for (check, result) in
             checks.iter().zip(&report.checks).filter(|(_, result)| result.failure.is_some())
@@ -174,7 +178,7 @@ fn to_json(only: Option<&Mission>, all: &[Marked<'_>], locale: Locale) -> Value 
         let checks: Vec<Value> = marked.checks().iter().zip(&report.checks).map(check).collect();
         json!({
             "file": name, "mission": mission, "passed": report.passed(), "refusal": report.doubt(locale).or(report.refusal.clone()),
-            "not_understood": report.not_understood, "checks": checks,
+            "not_understood": report.not_understood, "differences": report.differences, "checks": checks,
         })
     };
     json!({

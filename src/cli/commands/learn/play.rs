@@ -343,7 +343,9 @@ impl Game<'_> {
             ));
             text.append(class::failure(result, "       ", locale));
         }
-        report.refusal.iter().for_each(|refusal| text.append(prose::paragraph("  ✗  ", refusal)));
+        for reason in report.refusal.iter().chain(&report.differences) {
+            text.append(prose::paragraph("  ✗  ", reason));
+        }
         report.doubt(locale).iter().for_each(|doubt| text.append(prose::paragraph("  ?  ", doubt)));
         text.end_line();
         (attempt.is_unchecked, attempt.has_failed) = (false, !report.passed());

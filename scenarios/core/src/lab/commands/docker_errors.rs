@@ -60,7 +60,12 @@ impl Job<'_> {
             }
             CommandProblem::Empty | CommandProblem::UnclosedQuote | CommandProblem::Shell(_) => None,
         };
-        self.refuse(&problem);
+        // The missing file may be on the user's own machine.
+        if error.is_of_docker() && !lacks_file {
+            self.report_mistake(&problem);
+        } else {
+            self.refuse(&problem);
+        }
         if let Some((key, name, value)) = hint {
             let kind = error.hint.as_ref().map_or("", |hint| hint.kind);
             self.note(key, &[(name, value), ("kind", kind), ("hint", &error.help)]);

@@ -94,7 +94,7 @@ impl Job<'_> {
     }
 
     /// True for a file of the user's own machine that the shell has no copy of.
-    fn is_only_of_user(&self, name: &str) -> bool {
+    pub(super) fn is_only_of_user(&self, name: &str) -> bool {
         self.hosts_have_own_files()
             && self.shell.inside.is_none()
             && !self.shell.files.contains_key(&self.place_of(name))
@@ -316,72 +316,6 @@ pub(super) fn edit(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> Outc
 
 pub(super) fn touch(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
     Ok(u8::from(arguments.iter().filter(|name| !job.write_file(name, "", true)).count() > 0))
-}
-
-/// `cp` and `mv` of one file.
-pub(super) fn copy(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> Outcome {
-    let [from, to] = *arguments else { return job.usage(&format!("{program} FILE FILE")) };
-    if program == "mv" && job.is_known_folder(from) {
-        return job.usage("mv FILE FILE");
-    }
-    if program == "mv" && job.is_only_of_user(from) {
-        job.note("shell-files-of-user", &[]);
-    }
-    let Some(text) = job.read_file(program, from).filter(|text| job.has_room_for(text.len())) else {
-        return Ok(1);
-    };
-    let removed = if program == "mv" { job.shell.files.remove_entry(&job.place_of(from)) } else { None };
-    let is_written = write_copy(job, from, to, &text);
-    job.shell.files.extend(removed.filter(|_| !is_written));
-    Ok(u8::from(!is_written))
-}
-
-/// Writes the copy of a file to another file, or into a folder. False if that cannot be written.
-fn write_copy(job: &mut Job<'_>, from: &str, to: &str, text: &str) -> bool {
-    let name = shell::internal::file_name(from);
-    let path = match to {
-        "" | "." | "~" => name.to_owned(),
-        folder if folder.ends_with('/') || job.is_known_folder(to) => {
-            format!("{}/{name}", folder.trim_end_matches('/'))
-        }
-        file => file.to_owned(),
-    };
-    job.write_file(&path, text, false)
-}
-
-/// Copies one file from host to host.
-pub(super) fn scp(job: &mut Job<'_>, program: &str, arguments: &[&str]) -> Outcome {
-    let read = Arguments::read(arguments, "i= o= P= q p", Flags::Anywhere).unwrap_or_default();
-    let [from, to] = read.rest[..] else { return job.usage("scp FILE [USER@]HOST:PATH") };
-    let mut ends = Vec::new();
-    for word in [from, to] {
-        let (name, path) =
-            word.rsplit('@').next().and_then(|rest| rest.split_once(':')).unwrap_or(("localhost", word));
-        match job.find_host(name) {
-            Some(host) if job.answers(host) => {
-                job.note_closed_ssh(host);
-                ends.push((if name == "localhost" { job.shell.host } else { host }, path));
-            }
-            Some(host) => return Ok(job.no_route(host)),
-            None => {
-                return Ok(job.unknown_host(
-                    &format!("ssh: Could not resolve hostname {name}: Name or service not known"),
-                    name,
-                ));
-            }
-        }
-    }
-    let (current, has_own_files) = (job.shell.host, job.hosts_have_own_files());
-    let [(source, from), (target, to)] = [ends[0], ends[1]];
-    job.shell.host = if has_own_files { source } else { current };
-    let text = job.read_file(program, from).filter(|text| job.has_room_for(text.len()));
-    job.shell.host = if has_own_files { target } else { current };
-    let is_written = text.is_some_and(|text| write_copy(job, from, to, &text));
-    job.shell.host = current;
-    if is_written && !has_own_files {
-        job.note("shell-shared-files", &[]);
-    }
-    Ok(u8::from(!is_written))
 }
 
 pub(super) fn cat(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outcome {

@@ -39,7 +39,7 @@ pub(super) fn is_member(cluster: &Cluster, host: HostId) -> bool {
 }
 
 /// True if the page shows an error as the output of a statement.
-fn shows_error(statement: &Statement) -> bool {
+pub(super) fn shows_error(statement: &Statement) -> bool {
     statement.pasted_output.first().is_some_and(|line| line.trim_start().starts_with("Error"))
 }
 

@@ -35,7 +35,7 @@ pub(super) fn docker_machine(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> 
             create_listed(job)?;
             Ok(list(job, has(["-q", "--quiet"])))
         }
-        ("scp", _) => super::files::scp(job, "scp", arguments),
+        ("scp", _) => super::copying::scp(job, "scp", arguments),
         ("active", []) => {
             let Some(host) = active(job) else { return Ok(job.fail("No active host found")) };
             job.print(&format!("{}\n", job.name_of(host)));

@@ -9,7 +9,7 @@ use super::super::page::needs_manager;
 use super::super::prose;
 use super::super::shell::{MissingHost, PLACEHOLDERS};
 use super::super::statements::Statement;
-use super::joining::is_member;
+use super::joining::{is_member, shows_error};
 
 impl Job<'_> {
     /// Renames a placeholder, which interrupts the session to replay it. Any other host only gets an alias, unknown to docker.
@@ -205,7 +205,12 @@ impl Job<'_> {
             && !first.contains(|c: char| c.is_ascii_digit())
             && !statement.is_on_joiner
             && needs_manager(&statement.text);
-        let unnamed = (self.view().leader().filter(|_| is_role))
+        // The shell may have chosen a worker for the previous line of a page.
+        let leaves_worker = statement.is_of_page
+            && needs_manager(&statement.text)
+            && self.has_role(current, "worker")
+            && !shows_error(statement);
+        let unnamed = (self.view().leader().filter(|leader| is_role || leaves_worker && is_free(leader)))
             .or([current].into_iter().chain(self.shell.placeholders.keys().copied()).find(is_free));
         let host = match (names.iter().find_map(|name| self.find_host(name)), unnamed) {
             // The reader's own computer stays the same.

@@ -66,6 +66,44 @@ fn command_in_sentence(text: &str) -> Option<&str> {
     (!crate::docker::command_words(&words).is_empty()).then(|| command.trim_end_matches([':', '.', ' ']))
 }
 
+/// All docker commands that some lines contain, with their rows, whether they are steps, output or only mentioned.
+pub(in crate::lab) fn docker_commands(lines: &[&str]) -> Vec<(usize, String)> {
+    let mut found = Vec::new();
+    for (row, text) in prose_of(lines, &[]) {
+        let line = typed(without_bullet(text.trim_start_matches(['#', '>', ' ', '\t']))).trim_end();
+        let commands = match docker_call(line) {
+            Some(_) if begins_with_command(line) && !prose::is_sentence(line) => vec![line],
+            _ if text.contains('`') => spans(&text).map(typed).collect(),
+            call => command_in_sentence(&text)
+                .or(call.filter(|_| !prose::is_sentence(line)))
+                .into_iter()
+                .collect(),
+        };
+        for command in
+            commands.into_iter().filter(|command| docker_call(command).is_some() && can_run(command))
+        {
+            found.push((row, command.to_owned()));
+        }
+    }
+    found
+}
+
+/// A line from its first call of docker on. None unless the word `docker` is followed by a command, and not just by a group of them.
+fn docker_call(line: &str) -> Option<&str> {
+    let mut calls = line.match_indices("docker ").filter(|(start, _)| {
+        line[..*start]
+            .chars()
+            .next_back()
+            .is_none_or(|before| !before.is_alphanumeric() && !"-_/.".contains(before))
+    });
+    let (start, _) = calls.find(|(start, _)| {
+        let words: Vec<String> =
+            line[*start..].split_whitespace().skip(1).take(3).map(str::to_owned).collect();
+        crate::docker::next_words(&words).iter().all(|next| next.starts_with('-'))
+    })?;
+    Some(&line[start..])
+}
+
 /// Names the commands of the prose that are not run, except for those that only mention the statement before or after them. The
 /// statements are in the order of their rows.
 pub(super) fn note_left_out(lines: &[&str], fences: &[Fence<'_>], statements: &mut [Statement]) {

@@ -147,16 +147,6 @@ fn container_of_exec(text: &str) -> Option<&str> {
     words.windows(2).find(|pair| !pair[1].starts_with('-') && !takes_value(pair[0])).map(|pair| pair[1])
 }
 
-/// Treats `{ name }` in docker commands as a placeholder, also outside a page: no shell could run them.
-pub(in crate::lab) fn fill_in_braces(statements: &mut [Statement]) {
-    for statement in statements {
-        let is_docker = statement.text.trim_start_matches("sudo ").starts_with("docker ");
-        if is_docker && in_spaced_braces(&unquoted(&statement.text)).is_some() {
-            fill_in(std::slice::from_mut(statement));
-        }
-    }
-}
-
 /// Replaces the placeholders whose meaning is certain, and marks the statements with others.
 pub(super) fn fill_in(statements: &mut [Statement]) {
     // The answer that a page shows for one join holds for all that have the same token.

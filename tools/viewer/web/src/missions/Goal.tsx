@@ -87,6 +87,11 @@ export function Goal({ open }: { open: Mission }) {
         <Checks open={open} result={result} hasNews={last === 'check'} />
         <div role="status">
           {result?.refusal && <p class={last === 'check' ? 'seen wrong news' : 'seen wrong'}>{result.refusal}</p>}
+          {result?.differences.map((difference) => (
+            <p key={difference} class={last === 'check' && !result.failures.some(Boolean) ? 'seen wrong news' : 'seen wrong'}>
+              <Words text={difference} />
+            </p>
+          ))}
           {result?.doubt && (
             <p class="hint">
               <Words text={result.doubt} />

@@ -55,6 +55,7 @@ export interface Failure {
 export interface Report {
   passed: boolean;
   refusal: string | null;
+  differences: string[];
   /** Why a failure may be the lab's: it has not understood a line. */
   doubt: string | null;
   /** For each check, its failure. */
