@@ -30,7 +30,7 @@ expect:
   - { over: [ 70s, 95s ], traffic: users, failed: 0 }
   - { command: late, prints: "m1         Down      Active         Unreachable" }
   - { by: 175s, service: web, running: { min: 6, max: 7 } }
-  - { always: [ 150s, 200s ], node: m1, manager: Unreachable, because: "The others reach it only with their next TCP retransmission." }
-  - { sometimes: [ 200s, 260s ], cluster: { leader: none }, because: "It has campaigned meanwhile, and its higher term deposes the leader." }
+  - { always: [ 150s, 195s ], node: m1, manager: Unreachable, because: "The others reach it only with their next TCP retransmission." }
+  - { by: 305s, node: m1, status: Ready, because: "If it has campaigned meanwhile, its return first causes another election." }
   - { command: back, prints: "m1         Ready     Active" }
   - { at: 320s, node: m1, running: 0, because: "Nothing moves back." }

@@ -132,6 +132,32 @@ fn a_returning_manager_deposes_the_leader_when_it_did_on_real_engines() {
 }
 
 #[test]
+fn a_manager_that_boots_after_a_power_loss_is_back_about_when_it_was_on_real_engines() {
+    let table = include_str!("../../../conformance/data/rig-measurements/power-losses.tsv");
+    for row in table.lines().skip(1).map(|row| row.split('\t').collect::<Vec<_>>()) {
+        // Two real losses of a leader ended 27 s apart.
+        let (host, slack) = if row[0] == "leader" { ("manager-1", 40.0) } else { ("manager-3", 13.0) };
+        let (off, real): (u64, f64) = (row[1].parse().expect("a number"), row[2].parse().expect("a number"));
+        let mut swarm = cluster(3, 0, 1);
+        swarm.run_for(secs(30));
+        swarm.fault(&format!("crash: {host}, for: {off}s")).expect("a good fault");
+        let crash = swarm.now();
+        swarm.run_for(secs(off + 130));
+        let step_down = swarm.facts().iter().find(|record| {
+            record.time > crash + secs(off) && matches!(record.fact, Fact::Leadership { active: false, .. })
+        });
+        let simulated = step_down.map(|record| record.time.since(crash).as_nanos() as f64 / 1e9);
+        // Only a manager that waits longer than its election timeout deposes the leader.
+        if real - (off as f64) < 10.0 {
+            assert_eq!(simulated, None, "{row:?}");
+        } else {
+            assert!(simulated.is_some_and(|time| (time - real).abs() <= slack), "{row:?}: {simulated:?}");
+        }
+        assert!(swarm.managers().len() == 3 && are_level(&swarm), "{row:?}");
+    }
+}
+
+#[test]
 fn a_write_that_waits_behind_a_long_cut_is_never_executed() {
     let mut swarm = cluster(3, 0, 1);
     swarm.run_for(secs(30));

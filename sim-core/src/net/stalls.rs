@@ -144,7 +144,11 @@ impl Stalls {
         let Some(direction) = Direction::of(envelope).filter(|way| way.heading != Heading::Back) else {
             return;
         };
-        let packet = LostPacket { sent: now, is_syn: opens_peer_connection(&envelope.message), timeout_max: TIMEOUT_MAX_WITHOUT_POWER };
+        let packet = LostPacket {
+            sent: now,
+            is_syn: opens_peer_connection(&envelope.message),
+            timeout_max: TIMEOUT_MAX_WITHOUT_POWER,
+        };
         if packet.is_syn || !self.unanswered.contains_key(&direction) {
             self.unanswered.insert(direction, packet);
         }
@@ -218,7 +222,9 @@ impl Stalls {
     }
 
     fn stall(&mut self, now: SimTime, direction: Direction) -> &mut Stall {
-        self.stalls.entry(direction).or_insert_with(|| Stall::new(LostPacket { sent: now, is_syn: false, timeout_max: TIMEOUT_MAX }))
+        self.stalls
+            .entry(direction)
+            .or_insert_with(|| Stall::new(LostPacket { sent: now, is_syn: false, timeout_max: TIMEOUT_MAX }))
     }
 }
 

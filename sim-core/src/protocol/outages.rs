@@ -101,7 +101,9 @@ impl Outages {
     /// Records that the outage of the host `to` goes on for one path, although a `repair` is about to end it for the host.
     pub(crate) fn path_outlasts_host(&mut self, from: HostId, to: HostId, heading: Heading, repair: FactId) {
         if let Some(fault) = self.of_host(to) {
-            self.paths.entry((from, to, heading)).or_insert_with(|| PathOutage { fault, repair: Some(repair) });
+            self.paths
+                .entry((from, to, heading))
+                .or_insert_with(|| PathOutage { fault, repair: Some(repair) });
         }
     }
 

@@ -236,11 +236,19 @@ fn a_run_that_is_five_times_as_long_confirms_each_figure() {
     });
 }
 
-/// For each code and service of an audit, how long its worst case lasts. None if that does not end by itself.
+/// What an audit says about the cases of one code and service.
+#[derive(Debug)]
+struct Bound {
+    /// How long the worst case lasts. None if that does not end by itself.
+    lasts: Option<f64>,
+    /// True if the audit says that each case happens only with some of its seeds, so that another audit may see none.
+    is_chance: bool,
+}
+
 fn bounds(
     audit: &Value,
     original_name: impl Fn(&str) -> Option<String>,
-) -> BTreeMap<(String, String), Option<f64>> {
+) -> BTreeMap<(String, String), Bound> {
     let mut bounds = BTreeMap::new();
     for (risk, case) in cases(audit) {
         let name = case["service"].as_str().and_then(|name| name.strip_prefix("shop_"));
@@ -251,8 +259,9 @@ fn bounds(
             continue;
         }
         let lasts = seconds(&case["lasts"]);
-        let bound: &mut Option<f64> = bounds.entry((code, service)).or_insert(lasts);
-        *bound = bound.zip(lasts).map(|(known, new)| known.max(new));
+        let bound = bounds.entry((code, service)).or_insert(Bound { lasts, is_chance: true });
+        bound.lasts = bound.lasts.zip(lasts).map(|(known, new)| known.max(new));
+        bound.is_chance &= case["harmful_seeds"] != case["seeds"];
     }
     bounds
 }
@@ -276,8 +285,11 @@ fn names_order_and_unrelated_services_change_no_verdict() {
         }
         for key in expected.keys().chain(seen.keys().filter(|key| !expected.contains_key(key))) {
             let is_alike = match (expected.get(key), seen.get(key)) {
-                (Some(Some(before)), Some(Some(after))) => (before - after).abs() <= ELECTION_JITTER,
-                (before, after) => before == after,
+                (Some(before), Some(after)) => match (before.lasts, after.lasts) {
+                    (Some(before), Some(after)) => (before - after).abs() <= ELECTION_JITTER,
+                    (before, after) => before == after,
+                },
+                (before, after) => before.or(after).is_some_and(|only| only.is_chance),
             };
             if !is_alike {
                 wrong.push(format!("{key:?} changes from {:?} to {:?}", expected.get(key), seen.get(key)));

@@ -25,9 +25,9 @@ mod tests {
     #[test]
     fn fields_are_split_at_commas_outside_quotes() {
         assert_eq!(fields("a=1,b=2").unwrap(), ["a=1", "b=2"]);
-        assert_eq!(fields("\"a=1,2\",b=\"").unwrap_err(), "unexpected quote inside a field");
+        assert_eq!(fields("\"a=1,2\",b=\"").unwrap_err().reason, "unexpected quote inside a field");
         assert_eq!(fields("\"a=\"\"x\"\"\",b").unwrap(), ["a=\"x\"", "b"]);
-        assert_eq!(fields("\"a").unwrap_err(), "missing closing quote");
+        assert_eq!(fields("\"a").unwrap_err().reason, "missing closing quote");
         assert!(is_long_form("target=80") && !is_long_form("8080:80") && !is_long_form("a="));
     }
 }

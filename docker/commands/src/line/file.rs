@@ -141,7 +141,7 @@ mod tests {
         let target = long.target.expect("a file");
         assert_eq!((long.name.as_str(), target.name.as_str()), ("db_2", "db"));
         assert_eq!((target.uid.as_str(), target.gid.as_str(), target.mode), ("999", "0", 0o400));
-        assert_eq!(reference("target=db").expect_err("bad"), "source is required");
-        assert_eq!(reference("source=a,mode=rw").expect_err("bad"), "invalid mode specified: rw");
+        assert_eq!(reference("target=db").expect_err("bad").reason, "source is required");
+        assert_eq!(reference("source=a,mode=rw").expect_err("bad").reason, "invalid mode specified: rw");
     }
 }

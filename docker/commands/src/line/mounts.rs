@@ -122,12 +122,15 @@ mod tests {
         );
         assert!(bind.read_only);
         assert_eq!(mount("source=data,target=/data").expect("good").kind, MountKind::Volume);
-        assert_eq!(mount("source=data").expect_err("bad"), "target is required");
-        assert_eq!(mount("type=bind,target=/x").expect_err("bad"), "source is required for this type");
+        assert_eq!(mount("source=data").expect_err("bad").reason, "target is required");
+        assert_eq!(mount("type=bind,target=/x").expect_err("bad").reason, "source is required for this type");
         assert_eq!(
-            mount("target=/x,tmpfs-size=1m").expect_err("bad"),
+            mount("target=/x,tmpfs-size=1m").expect_err("bad").reason,
             "cannot mix 'tmpfs-*' options with mount type 'volume'"
         );
-        assert_eq!(mount("target").expect_err("bad"), "invalid field 'target' must be a key=value pair");
+        assert_eq!(
+            mount("target").expect_err("bad").reason,
+            "invalid field 'target' must be a key=value pair"
+        );
     }
 }

@@ -111,7 +111,7 @@ mod tests {
 
     #[test]
     fn bad_ports_say_why() {
-        let reason = |text| ports(text).expect_err(text);
+        let reason = |text| ports(text).expect_err(text).reason;
         assert_eq!(reason("1.2.3.4:80:80"), "hostip is not supported");
         assert_eq!(reason("80/icmp"), "unknown protocol `icmp`: expected tcp, udp or sctp");
         assert_eq!(reason("70000:80"), "expected a port number up to 65535");
