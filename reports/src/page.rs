@@ -10,6 +10,7 @@ mod hosts;
 mod json;
 mod latency;
 mod loops;
+mod messages;
 mod network;
 mod omitted;
 mod outline;
@@ -121,6 +122,9 @@ pub fn page_data(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale: Lo
         "traffic": traffic(run, &latencies, locale),
         "losses": json!(losses_json(run, remedies, locale)),
     };
+    if let Some(messages) = messages::messages(run, &indices) {
+        data = data.with("messages", messages);
+    }
     if is_long_run(run.view.setup()) {
         let row = |incident: &Incident| {
             let sentence = format!("{}: {}", incident.cause, incident.cost_text(locale));

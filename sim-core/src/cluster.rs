@@ -233,6 +233,7 @@ impl SimulatedCluster {
 
     fn deliver(&mut self, envelope: Box<Envelope>, effects: &mut Effects) {
         let (from, to, heading) = (envelope.from, envelope.to, envelope.heading);
+        self.capture_arrival(&envelope, effects);
         if !is_liveness(&envelope.message) {
             self.disturb(effects.now());
         }

@@ -38,6 +38,7 @@ pub use crate::record::quotations::quoting_facts;
 pub use crate::record::restart_loops::{
     LOOP_LENGTH_MIN, Replica, RestartLoop, own_end, replica, tasks_by_replica, uniform_loops,
 };
+pub use crate::run::messages::capture_messages;
 
 /// Impact and time series. The crate `swarm_sim` exports those of them that users need.
 pub mod measure {

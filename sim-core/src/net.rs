@@ -154,6 +154,11 @@ impl Net {
         (link.is_constant() && is_even(from, to) && is_even(to, from)).then_some(link.latency)
     }
 
+    /// The latency of a link without its jitter and its faults.
+    pub(crate) fn latency(&self, from: HostId, to: HostId) -> SimDuration {
+        self.topology.link(from, to).latency
+    }
+
     /// True if no packet with this heading gets from one host to another at the moment.
     pub(crate) fn is_cut(&self, from: HostId, to: HostId, heading: Heading) -> bool {
         if from == to {

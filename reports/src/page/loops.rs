@@ -92,7 +92,7 @@ pub(super) fn loops_json<'a>(run: &'a Run<'a>, view: &PageView, indices: &Indice
 }
 
 /// The number of a state: its index in `states`.
-fn state_number(state: TaskState) -> i64 {
+pub(super) fn state_number(state: TaskState) -> i64 {
     number(TaskState::ALL.iter().position(|known| *known == state).expect("all states are listed"))
 }
 

@@ -368,6 +368,11 @@ impl Cluster {
         self.simulation.start_capture();
     }
 
+    /// Like [`Cluster::start_capture`], and also captures every message between agents and managers.
+    pub(crate) fn capture_messages(&mut self) {
+        sim_core::internal::capture_messages(&mut self.simulation);
+    }
+
     /// Records the time series, for [`Recording::series`]. Call this before anything happens. The run does not change.
     #[doc(hidden)]
     pub fn record_series(&mut self, options: SeriesOptions) {

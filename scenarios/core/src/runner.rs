@@ -75,6 +75,12 @@ pub trait RunObserver {
         false
     }
 
+    /// True if the capture must have every message between agents and managers, as for the drawing of the essay.
+    #[doc(hidden)]
+    fn needs_messages(&self) -> bool {
+        false
+    }
+
     /// How to record the time series of a scenario, if something will read them. The page does.
     #[doc(hidden)]
     fn series(&self, scenario: &Scenario) -> Option<SeriesOptions> {

@@ -1,9 +1,11 @@
-//! Describes hosts and links for the capture of a run. Nothing here changes the cluster.
+//! Describes hosts, links and messages for the capture of a run. Nothing here changes the cluster.
 use super::{Power, SimulatedCluster, View};
-use crate::kernel::Shared;
+use crate::kernel::{Shared, SimTime};
 use crate::model::{FaultKind, HostId};
-use crate::protocol::Effects;
-use crate::protocol::capture::{Capture, HostCondition, HostState, LinkFaults};
+use crate::protocol::capture::{
+    Capture, HostCondition, HostState, LinkFaults, RpcCapture, Transfer, TransferOutcome,
+};
+use crate::protocol::{Effects, Envelope};
 
 impl SimulatedCluster {
     /// Begins the capture with the cluster as it is.
@@ -42,7 +44,7 @@ impl SimulatedCluster {
             is_member: swarm.is_some(),
             data_port: effects.infrastructure.networking(swarm).port(),
         };
-        let Some(Capture { hosts, raft, .. }) = effects.capture.as_deref_mut() else { return };
+        let Some(Capture { hosts, raft, rpc, .. }) = effects.capture.as_deref_mut() else { return };
         hosts.set(now, id, Some(state));
         if let Some(manager) = &host.node.manager {
             manager.describe(now, raft);
@@ -50,6 +52,34 @@ impl SimulatedCluster {
             raft.managers.set(now, id, None);
             raft.logs.set(now, id, host.node.manager_disk.as_ref().map(|disk| disk.log_state()));
         }
+        if let Some(rpc) = rpc {
+            self.describe_deadlines(now, id, rpc);
+        }
+    }
+
+    /// Notes until when the dispatcher of a host waits for each node. A host that does not lead waits for none.
+    fn describe_deadlines(&self, now: SimTime, id: HostId, rpc: &mut RpcCapture) {
+        let dispatcher = self.host(id).node.manager.as_ref().and_then(|manager| manager.dispatcher());
+        for other in self.hosts.ids() {
+            let due = dispatcher.and_then(|dispatcher| dispatcher.deadline_of(other));
+            rpc.deadlines.set(now, (id, other), due);
+        }
+    }
+
+    /// Notes a message that has reached the end of its link, if messages are captured.
+    #[inline]
+    pub(super) fn capture_arrival(&self, envelope: &Envelope, effects: &mut Effects) {
+        let now = effects.now();
+        let Some((rpc, transfer)) = captured(envelope, effects) else { return };
+        let Envelope { from, to, heading, .. } = *envelope;
+        let outcome = if self.net.is_cut(from, to, heading) || self.net.lacks_way_back(envelope) {
+            TransferOutcome::Cut
+        } else if self.host(to).power == Power::Off {
+            TransferOutcome::NoPower
+        } else {
+            TransferOutcome::Delivered
+        };
+        rpc.arrives(now, Transfer { outcome, ..transfer }, self.net.latency(from, to));
     }
 
     /// Notes the links that a fault has changed, if the run is captured.
@@ -61,4 +91,30 @@ impl SimulatedCluster {
             capture.links.set(now, way, Some(faults).filter(|faults| *faults != LinkFaults::default()));
         }
     }
+}
+
+/// Notes a message that a component has sent, if messages are captured.
+#[inline]
+pub(super) fn capture_sending(envelope: &Envelope, effects: &mut Effects) {
+    if let Some((rpc, transfer)) = captured(envelope, effects) {
+        rpc.keep(transfer);
+    }
+}
+
+/// Notes a message that its link has taken, if messages are captured.
+#[inline]
+pub(super) fn capture_departure(envelope: &Envelope, due: SimTime, effects: &mut Effects) {
+    if let Some((rpc, transfer)) = captured(envelope, effects) {
+        rpc.departs(transfer, due);
+    }
+}
+
+/// The capture of messages and the description of this one, if it belongs there.
+#[inline]
+fn captured<'a>(envelope: &Envelope, effects: &'a mut Effects) -> Option<(&'a mut RpcCapture, Transfer)> {
+    if !effects.captures_messages() {
+        return None;
+    }
+    let transfer = Transfer::of(effects.now(), envelope)?;
+    Some((effects.capture.as_deref_mut()?.rpc.as_mut()?, transfer))
 }

@@ -7,6 +7,8 @@
 //!
 //! In the same way, the heartbeat of a Raft leader to a follower and its answer belong to the leader's tick, if nothing
 //! else happens until the answer has arrived.
+//!
+//! Nothing is skipped in a run that captures its messages.
 use super::{Power, SimulatedCluster};
 use crate::kernel::{SimDuration, SimTime};
 use crate::manager::Manager;
@@ -25,6 +27,9 @@ pub(super) struct Way {
 impl SimulatedCluster {
     /// Skips the heartbeat that the agent of a host is about to send. `None` if it has to be sent.
     pub(super) fn elide_heartbeat(&mut self, id: HostId, effects: &mut Effects) -> Option<()> {
+        if effects.captures_messages() {
+            return None;
+        }
         let host = self.hosts.get(id)?;
         let (heartbeat, generations) =
             (host.node.agent.as_ref()?.session.due_heartbeat(effects)?, host.node.generations);
@@ -49,6 +54,9 @@ impl SimulatedCluster {
     /// Handles a tick of a manager together with the heartbeats that it sends, if it leads and others do nothing but
     /// follow it. `None` if there are no such members.
     pub(super) fn elide_raft_heartbeats(&mut self, id: HostId, effects: &mut Effects) -> Option<()> {
+        if effects.captures_messages() {
+            return None;
+        }
         let next = effects.queue.peek_time().map_or(self.open_from, |next| next.min(self.open_from));
         let mut answering = self.answering_followers(id, next, effects);
         if answering.is_empty() {

@@ -1,5 +1,6 @@
 //! Sends messages over the network, and holds them back at a cut link.
 use super::SimulatedCluster;
+use super::capture::{capture_departure, capture_sending};
 use crate::kernel::SimDuration;
 use crate::model::{FactId, Heading, HostId, SwarmPort};
 use crate::net::{Direction, OnPacketLoss, Transmission};
@@ -71,6 +72,7 @@ impl SimulatedCluster {
         let to_generation = self.hosts.get(to).expect("messages go to hosts").node.generations.process();
         let heading = self.heading(from, &message);
         let envelope = Box::new(Envelope { from, to, to_generation, cause, heading, message });
+        capture_sending(&envelope, effects);
         if self.net.lacks_way_back(&envelope) {
             return self.stop_at_cut(envelope, effects);
         }
@@ -92,6 +94,7 @@ impl SimulatedCluster {
                 {
                     effects.outages.path_unreachable(from, to, heading, fault);
                 }
+                capture_departure(&envelope, at, effects);
                 effects.queue.push(at, Event::Deliver(envelope));
             }
             Transmission::Lost | Transmission::Blocked => self.stop_at_cut(envelope, effects),

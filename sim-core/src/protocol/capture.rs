@@ -4,6 +4,7 @@
 //! Nothing is captured before `Simulation::start_capture`. Nothing in the cluster depends on the capture, and no hash
 //! covers it. Each part keeps its latest items only.
 mod raft;
+mod rpc;
 mod timeline;
 
 use std::net::{IpAddr, Ipv4Addr};
@@ -13,6 +14,7 @@ pub use self::raft::{
     EntryContent, Fate, LogEntry, LogState, ManagerState, MessageBody, Position, RaftCapture, RaftMessage,
     TimerRun,
 };
+pub use self::rpc::{RpcCapture, Transfer, TransferKind, TransferOutcome};
 pub use self::timeline::Timeline;
 use crate::kernel::{Ppm, SimDuration, SimTime, SortedMap};
 use crate::model::{Endpoint, HostId, NetworkId, Packets, Place, Service, ServiceId, Task, TaskId};
@@ -28,6 +30,8 @@ const TASKS_MAX: usize = 20_000;
 pub struct Capture {
     /// The managers.
     pub raft: RaftCapture,
+    /// All messages between agents and managers. `None` unless `internal::capture_messages` has asked for them.
+    pub rpc: Option<RpcCapture>,
     /// The state of each host.
     pub hosts: Timeline<HostId, HostState>,
     /// The faults of each direction of a link.

@@ -130,6 +130,12 @@ impl Effects {
         }
     }
 
+    /// True if every message is captured. No heartbeat may then be skipped.
+    #[inline]
+    pub(crate) fn captures_messages(&self) -> bool {
+        self.capture.as_ref().is_some_and(|capture| capture.rpc.is_some())
+    }
+
     /// Tells the record of obstacles what the acting component waits for, or has decided.
     pub(crate) fn notice(&mut self, notice: Notice) {
         self.explanations.notices.add(self.now, notice);

@@ -6,6 +6,7 @@
 //! | `{"ask": "run", "name"}` | a scenario of the library: `{"text", "label", "entries", "run"}` |
 //! | `{"ask": "run", "text", "label", "seed", "add", "until"}` | the same for any text, after the edits |
 //! | `{"ask": "without", "text", "label", "seed", "entries"}` | `{"run"}` without the entries of the timeline that have these indices |
+//! | `{"ask": "figure", "text"}` | `{"run"}` for a figure of the essay, which also has `messages` |
 //! | `{"ask": "extract", "text", "label", "seed", "at", "pasted"}` | `{"commands": [{"host", "text", "is_skipped", "remarks"}]}` of a tutorial that is pasted at that time; `null` for plain commands |
 //!
 //! `live.rs` and `missions.rs` have further questions. `add` is a list of entries for the timeline, and `lang` the language of the run's sentences. If something is wrong, the answer is `{"problem"}`.
@@ -20,7 +21,7 @@ use stacks::Client;
 use crate::live::{Asked, Sessions};
 use crate::missions::{self, Which};
 use crate::pasted::Pasted;
-use crate::runs::{RunSource, edited, locale, page_of, text_and_label, with_run};
+use crate::runs::{RunSource, edited, locale, page_of, page_with_messages, text_and_label, with_run};
 
 #[derive(Deserialize)]
 #[serde(tag = "ask", rename_all = "lowercase", deny_unknown_fields)]
@@ -48,6 +49,10 @@ enum Question {
         label: String,
         seed: Option<u64>,
         entries: Vec<usize>,
+        lang: Option<String>,
+    },
+    Figure {
+        text: String,
         lang: Option<String>,
     },
     Extract(Pasted),
@@ -88,6 +93,7 @@ impl Sessions {
                         .map_err(|errors| errors.to_string())
                 })
             }
+            Ok(Question::Figure { text, lang }) => figure(&text, lang.as_deref(), client),
             Ok(Question::Extract(pasted)) => pasted.commands(client),
             Err(error) => Err(format!("this is not a question of the page: {error}")),
         };
@@ -106,6 +112,13 @@ fn without(
     let options = ScenarioOptions { seed: source.seed, until, ..ScenarioOptions::default() };
     let scenario = parse_without(source.text, source.label, &options, client, entries)?;
     Ok(format!("{{\"run\":{}}}", page_of(&scenario, source.label, locale)))
+}
+
+/// Runs the scenario of a figure of the essay.
+fn figure(text: &str, lang: Option<&str>, client: &Client<'_>) -> Result<String, String> {
+    let source = RunSource { text, label: "figure.yaml", seed: None };
+    let scenario = source.parse(client).map_err(|errors| errors.to_string())?;
+    Ok(format!("{{\"run\":{}}}", page_with_messages(&scenario, source.label, locale(lang)?)))
 }
 
 fn library_json() -> String {
@@ -163,6 +176,22 @@ mod tests {
         );
         let again = asked(json!({ "ask": "run", "text": second["text"], "label": "mine.yaml" }));
         assert_eq!(again["run"]["hash"], second["run"]["hash"]);
+    }
+
+    #[test]
+    fn a_figure_has_the_messages_of_its_run_and_the_same_hash() {
+        let text = "name: cut\ncluster: {managers: 1, workers: [node1]}\n\
+                    timeline: [{at: 60s, fault: {cut: [node1, all]}}]\nuntil: 100s\n";
+        let plain = &asked(json!({ "ask": "run", "text": text }))["run"];
+        let figure = &asked(json!({ "ask": "figure", "text": text }))["run"];
+        assert!(plain["hash"].is_string() && plain["messages"].is_null());
+        assert_eq!(figure["hash"], plain["hash"]);
+        let transfers = figure["messages"]["transfers"].as_array().expect("a list");
+        let heartbeats = |outcome: &str| {
+            transfers.iter().filter(|one| one["kind"] == "heartbeat" && one["outcome"] == outcome).count()
+        };
+        assert!((11..=13).contains(&heartbeats("delivered")), "one every five seconds");
+        assert_eq!(heartbeats("cut"), 1, "the next one waits for the answer");
     }
 
     #[test]

@@ -36,7 +36,10 @@ pub struct RunSource<'a> {
 }
 
 #[derive(Clone, Default)]
-pub(crate) struct PageObserver(PageView);
+pub(crate) struct PageObserver {
+    view: PageView,
+    needs_messages: bool,
+}
 
 impl PageObserver {
     /// The data of the page for the run that it has observed. `session` has the lines of a run whose set-up lacks them.
@@ -50,19 +53,23 @@ impl PageObserver {
         // The page has all other words from the library.
         let mut names = lab::completions("why ", &outcome.recording.census);
         names.truncate(NAMES_MAX);
-        self.0.use_terminal(names, session);
+        self.view.use_terminal(names, session);
         let expectations = reporting::expectations(outcome);
-        page_data(&reporting::finished_run(info, outcome, &expectations), &self.0, &[], locale)
+        page_data(&reporting::finished_run(info, outcome, &expectations), &self.view, &[], locale)
     }
 }
 
 impl RunObserver for PageObserver {
     fn instant_over(&mut self, time: SimTime, view: View<'_>) {
-        self.0.look(time, view);
+        self.view.look(time, view);
     }
 
     fn needs_capture(&self) -> bool {
         true
+    }
+
+    fn needs_messages(&self) -> bool {
+        self.needs_messages
     }
 }
 
@@ -141,7 +148,15 @@ pub(crate) fn edited(
 
 /// Runs a scenario. Returns the data of the page.
 pub(crate) fn page_of(scenario: &Scenario, label: &str, locale: Locale) -> Json {
-    let mut observer = PageObserver::default();
+    observed_page(PageObserver::default(), scenario, label, locale)
+}
+
+/// Like [`page_of`], with every message between agents and managers.
+pub(crate) fn page_with_messages(scenario: &Scenario, label: &str, locale: Locale) -> Json {
+    observed_page(PageObserver { needs_messages: true, ..PageObserver::default() }, scenario, label, locale)
+}
+
+fn observed_page(mut observer: PageObserver, scenario: &Scenario, label: &str, locale: Locale) -> Json {
     let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
     let outcome = run_in(scenario, options, &mut observer, locale);
     observer.page(&outcome, &reporting::describe(scenario, label), None, locale)

@@ -75,6 +75,14 @@ impl<'a> Nodes<'a> {
         other.map(|(time, _)| since.max(*time))
     }
 
+    /// Since when the engine of a host has not run at a time. `None` if it runs then.
+    pub(super) fn stopped_since(&self, host: HostId, time: SimTime) -> Option<SimTime> {
+        let steps = self.states.get(&host)?;
+        let earlier = &steps[..steps.partition_point(|(since, _)| *since <= time)];
+        let stopped = earlier.iter().rev().take_while(|(_, state)| state.engine != Engine::Runs);
+        stopped.last().map(|(since, _)| *since)
+    }
+
     /// The times at which the node of a host got a status.
     pub(super) fn times_of(&self, host: HostId, status: NodeState) -> impl Iterator<Item = SimTime> {
         let steps = self.states.get(&host).into_iter().flat_map(|steps| steps.windows(2));

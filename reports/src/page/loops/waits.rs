@@ -1,5 +1,4 @@
 //! The timers of the leader, each for as long as it really ran.
-use sim_core::internal::Faults;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::journal::{Wait, WaitKind};
 use sim_core::model::{HostId, NodeState, ObjectId};
@@ -22,17 +21,15 @@ pub(super) const KINDS: [&str; 6] =
 /// ended with a node that is Down. In that case, it lasts until this is written.
 pub(super) fn waits_json(run: &Run<'_>, nodes: &Nodes<'_>, indices: &Indices) -> Table {
     let Some(journal) = run.view.journal() else { return Table::default() };
-    let faults: Vec<(SimTime, &[HostId])> = (run.recording.facts.iter())
-        .filter_map(|record| Some((record.time, run.recording.census.fault(record)?)))
-        .filter_map(|(time, fault)| (!fault.is_repair()).then_some((time, fault.hosts())))
-        .collect();
     let row = |wait: &Wait| {
         let task = |task| indices.tasks.get(&task).copied();
         let service = |service| indices.services.get(&service).copied();
         let (kind, subject, since, host) = match wait.kind {
             WaitKind::Heartbeat(node) => {
                 let host = host_of(node, run)?;
-                ("heartbeat", host.index(), silent_since(wait, host, &faults), Some(host))
+                // The wait is shown once a heartbeat is overdue, or the engine that would send it has stopped.
+                let since = nodes.stopped_since(host, wait.since).unwrap_or(wait.since);
+                ("heartbeat", host.index(), since, Some(host))
             }
             WaitKind::Registration(node) => {
                 let host = host_of(node, run)?;
@@ -61,13 +58,4 @@ fn unknown_since(wait: &Wait, host: HostId, nodes: &Nodes<'_>) -> SimTime {
     let timeout = wait.due.since(wait.since);
     let marked = nodes.times_of(host, NodeState::Unknown).take_while(|time| *time <= wait.since).last();
     marked.filter(|time| wait.since.since(*time) < timeout).unwrap_or(wait.since)
-}
-
-/// Since when no heartbeat of a host has arrived: from the fault that struck it or a link shortly before one was overdue.
-fn silent_since(wait: &Wait, host: HostId, faults: &[(SimTime, &[HostId])]) -> SimTime {
-    let before = &faults[..faults.partition_point(|(time, _)| *time <= wait.since)];
-    let mut recent =
-        before.iter().rev().take_while(|(time, _)| wait.since.since(*time) < wait.due.since(wait.since));
-    let host_fault = recent.clone().find(|(_, hosts)| hosts.contains(&host));
-    host_fault.or_else(|| recent.find(|(_, hosts)| hosts.is_empty())).map_or(wait.since, |(time, _)| *time)
 }

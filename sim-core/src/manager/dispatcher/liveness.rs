@@ -43,6 +43,11 @@ impl Dispatcher {
         self.nodes.get(node).map(|registered| registered.host)
     }
 
+    /// When the registration of the node on a host expires. This searches all nodes.
+    pub(crate) fn deadline_of(&self, host: HostId) -> Option<SimTime> {
+        self.nodes.iter().find(|node| node.host == host)?.expiry.due()
+    }
+
     /// The wait for the next sign of life of a registered node. It begins when that is overdue, whatever period the node got.
     pub(crate) fn wait_for(&self, node: NodeId, leader: HostId) -> Option<Wait> {
         let registered = self.nodes.get(node)?;

@@ -96,6 +96,11 @@ impl RegisteredNodes {
     }
 
     /// All nodes in id order.
+    pub(super) fn iter(&self) -> impl Iterator<Item = &RegisteredNode> {
+        self.nodes.values()
+    }
+
+    /// All nodes in id order.
     pub(super) fn iter_mut(&mut self) -> impl Iterator<Item = &mut RegisteredNode> {
         self.nodes.values_mut()
     }
