@@ -4183,6 +4183,7 @@ mission-sound = { $name }: the steps show what they claim, the solution reaches 
 
 ## In the terminal
 
+mission-read-first = Read first, in ten minutes:
 mission-begin-with = Begin with:
 mission-next-command = Next:
 mission-ask-letter = What do you think? ({ $letters })

@@ -3425,6 +3425,7 @@ mission-sound = { $name }: 각 단계가 적힌 대로 동작하고, 풀이는 �
 
 ## 터미널
 
+mission-read-first = 먼저 읽기(10분):
 mission-begin-with = 시작하기:
 mission-next-command = 다음:
 mission-ask-letter = 어떻게 될까요? ({ $letters })

@@ -352,7 +352,7 @@ pub(crate) enum FailOn {
 
 #[derive(Args, Debug)]
 pub(crate) struct OpenArguments {
-    /// Scenario file, stack file, name in the library, or - for standard input [default: an empty playground]
+    /// Scenario file, stack file, name in the library, `reconciliation` for the essay, or - for standard input [default: an empty playground]
     #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath)]
     pub(crate) file: Option<String>,
     /// Read the file as a stack file, even if it is not recognized as one

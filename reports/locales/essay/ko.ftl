@@ -7,6 +7,7 @@ essay-intro =
     그림은 녹화된 영상이 아닙니다. 그림마다 Docker Swarm 시뮬레이션이 돌고 있고, 그것을 망가뜨리는 사람은 여러분입니다.
 
 essay-first = 먼저 읽기: 클러스터는 어떻게 스스로 복구할까 (10분)
+essay-link = 먼저 읽기
 essay-to-course = 강좌
 essay-to-playground = 플레이그라운드
 essay-begin-course = 강좌 시작하기
@@ -17,19 +18,15 @@ essay-step = 다음 단계
 essay-reset = 처음으로
 essay-open = 플레이그라운드에서 열기
 essay-clock = { $seconds }초
+essay-time = 시간
 essay-stop-one = 컨테이너 멈추기
 essay-nothing-to-do = 두 줄이 일치합니다. 할 일이 없습니다.
 
-essay-row-wanted = 원하는 것
+essay-row-wanted = 원하는 상태
 essay-row-wanted-note = 여러분이 요청한 상태
 essay-row-recorded = 기록
-essay-row-recorded-note = 매니저가 믿는 상태
-essay-row-real = 실제
+essay-row-real = 실제 상태
 essay-row-real-note = 정말로 실행 중인 것
-essay-row-machines = 머신
-essay-row-machines-note = {""}
-essay-row-log = Raft 로그
-essay-row-log-note = 매니저마다 사본이 있음
 essay-who-loop = 루프
 essay-who-you = 여러분
 essay-who-manager = 매니저
@@ -41,18 +38,70 @@ essay-tile-starting = 시작 중
 essay-tile-stopping = 중지 중
 essay-tile-stopped = 멈춤
 essay-tile-press = 눌러서 시작
-essay-tile-planned = 예정
 essay-tile-dead = 죽음
-essay-tile-on = 켜짐
-essay-tile-no-power = 전원 꺼짐
-essay-tile-cut-off = 고립됨
-essay-tile-unrecorded = 실행 중, 기록에 없음
-essay-tile-anywhere = 어느 머신에서든
-essay-tile-leader = 리더
-essay-tile-follower = 팔로워
-essay-tile-old = 버전 1
-essay-tile-new = 버전 2
-essay-tile-changing = 교체 중
+
+essay-drawing = 클러스터
+essay-fewer = 레플리카 하나 줄이기
+essay-more = 레플리카 하나 늘리기
+essay-pull-plug = { $host } 플러그 뽑기
+essay-switch-on = { $host } 전원 켜기
+essay-cut-link = { $first }, { $second } 사이의 케이블 끊기
+essay-repair-link = { $first }, { $second } 사이의 케이블 잇기
+essay-stop-named = { $name } 멈추기
+essay-manager-record = 각 머신에 대한 기록
+essay-node-ready = Ready
+essay-node-down = Down
+essay-machine-on = 켜짐
+essay-machine-off = 전원 꺼짐
+essay-machine-cut-off = 켜짐, 고립됨
+essay-next-list = 목록을 보냄
+essay-role-leader = 리더
+essay-role-follower = 팔로워
+essay-role-candidate = 후보
+essay-role-starting = 시작 중
+essay-role-off = 전원 꺼짐
+essay-copy-desired = 원함: { $replicas } × v{ $version }
+
+essay-message-assignment-run = { $name } 실행하라
+essay-message-assignment-stop = { $name } 멈춰라
+essay-message-report-run = { $name } 실행 중
+essay-message-report-stop = { $name } 멈춤
+essay-message-list = 목록: { $name }개 실행 중
+essay-message-registration = 연결 요청
+essay-message-vote-request = 투표 요청
+essay-message-vote = 찬성
+essay-message-vote-refusal = 반대
+essay-legend-heartbeat = 하트비트
+essay-legend-assignment = 할당
+essay-legend-report = 보고
+essay-legend-timeout = 타임아웃
+essay-legend-raft-heartbeat = 리더의 하트비트
+essay-legend-entries = 로그 항목
+essay-legend-election = 선거 타임아웃
+
+essay-missing = { $name } 없던 시간
+essay-spent-detect = 알아채기
+essay-spent-delay = 재시작 지연
+essay-spent-no-machine = 머신 없음
+essay-spent-start = 시작
+essay-spent-other = 그 밖의 대기
+essay-spent-timeout = 타임아웃
+essay-spent-election = 선거
+essay-spent-reconnect = 재연결
+
+essay-caption-only-level = 레벨 트리거 컨트롤러만 복구했습니다. 다른 쪽은 { $names }에 관한 메시지를 잃어 영원히 기다립니다.
+essay-caption-stale-record = 기록에는 { $recorded }개인데 실제로는 { $actual }개입니다. 루프는 기록만 읽으므로 고칠 것이 없다고 봅니다.
+essay-caption-silent = 매니저에게 { $host } 머신은 죽은 머신과 똑같아 보입니다. 하지만 여전히 돌고 있습니다.
+essay-caption-too-many = { $desired }개를 원하는데 { $actual }개가 실행 중입니다. 매니저는 { $host } 머신을 포기했고, 멈추라고 전할 수도 없습니다.
+essay-caption-reconnecting = { $host } 머신의 케이블은 이어졌지만 기록에는 아직 Down입니다.
+essay-caption-all-down = 기록상 모든 머신이 Down이어서 매니저가 컨테이너를 시작할 곳이 없습니다.
+essay-caption-no-majority = 세 매니저 중 전원이 켜진 것이 둘보다 적습니다. 과반이 없으면 아무것도 바꿀 수 없습니다.
+essay-caption-no-leader = 리더가 없어 루프가 돌지 않습니다. 머신들은 마지막으로 받은 지시를 그대로 따릅니다.
+essay-caption-two-leaders = 두 매니저가 저마다 리더라고 믿습니다. 과반에 닿는 쪽만 기록을 바꿀 수 있습니다.
+essay-caption-request-failed = 마지막 요청이 오류로 끝났습니다. 매니저마다 자신이 기록한 원하는 상태를 보여 줍니다.
+essay-caption-halfway = 컨테이너의 절반이 버전 2입니다. 리더를 잃기에 가장 나쁜 순간입니다.
+essay-caption-taken-over = 버전 2를 원하는데 아직 버전 1이 실행 중입니다. { $first }에서 시작한 업데이트를 { $leader }에서 끝내야 합니다.
+essay-caption-updated = 모든 컨테이너가 버전 2입니다. 업데이트는 { $first }에서 시작했고, 지금 리더는 { $leader }입니다.
 
 essay-desired-title = 할 일이 아니라 원하는 것을 말한다
 essay-desired-before =
@@ -89,43 +138,24 @@ essay-hand-after =
 
 essay-triggers-title = 이벤트에 반응할까, 상태를 볼까
 essay-triggers-before =
-    이런 컨트롤러를 만드는 방법은 두 가지입니다. *에지 트리거*(edge-triggered) 방식은 변화에 반응합니다. 컨테이너가 멈췄다는 메시지가 오면 하나를 시작합니다. *레벨 트리거*(level-triggered) 방식은 상태를 봅니다. 컨테이너를 세어 모자란 만큼 시작합니다.
-    둘은 같아 보입니다. 하지만 네트워크는 메시지를 잃어버립니다.
+    이런 컨트롤러를 만드는 방법은 두 가지입니다. *에지 트리거*(edge-triggered) 방식은 변화에 반응합니다. 컨테이너가 멈췄다는 메시지가 오면 하나를 시작합니다. *레벨 트리거*(level-triggered) 방식은 상태를 봅니다. 실행 중인 컨테이너의 목록을 되풀이해 받아 보고, 빠진 것을 시작합니다.
+    둘은 같아 보입니다. 하지만 네트워크는 메시지를 잃어버립니다. 여기서 멈춘 컨테이너는 양쪽에서 함께 멈추고, 슬라이더로 시간을 되돌릴 수 있습니다.
 essay-triggers-edge = 에지 트리거
 essay-triggers-edge-rule = “멈췄다고 하면 하나 시작한다.”
 essay-triggers-level = 레벨 트리거
-essay-triggers-level-rule = “세어 보고 모자라면 시작한다.”
+essay-triggers-level-rule = “목록에 없으면 시작한다.”
 essay-triggers-lose = 멈추고 메시지 잃기
-essay-triggers-waits = 메시지를 기다립니다.
-essay-triggers-waits-in-vain = 들은 것이 없으니 모두 괜찮다고 믿습니다.
-essay-triggers-travels = 메시지: “{ $name } 멈춤”
-essay-triggers-lost = { $name }에 관한 메시지가 사라졌습니다.
-essay-triggers-counts = 다음에 셀 때까지
-essay-triggers-start = 컨트롤러마다 자기 컨테이너 세 개를 지킵니다. 둘 다 같은 장애를 겪습니다.
-essay-triggers-crashed = 양쪽에서 컨테이너가 하나씩 멈췄습니다.
-essay-triggers-both-recover = 둘 다 복구했고, 메시지 쪽이 더 빨랐습니다. 이제 메시지를 잃어 보세요.
-essay-triggers-one-recovers = 레벨 트리거 컨트롤러만 복구했습니다. 다른 쪽은 영원히 기다립니다.
-essay-triggers-all-lost = 에지 트리거 컨트롤러는 컨테이너를 모두 잃고도 전혀 모릅니다. 다시 하려면 처음으로 돌아가세요.
 essay-triggers-after =
     메시지 하나만 잃어도 에지 트리거 컨트롤러는 영영 틀린 채로 남습니다. 레벨 트리거 컨트롤러는 이벤트를 얼마든지 놓쳐도 됩니다. 다시 보았을 때 차이가 그대로 남아 있기 때문입니다.
     이 두 컨트롤러는 장난감입니다. Docker Swarm의 내부 코드인 SwarmKit은 둘을 결합합니다. 오케스트레이터는 주기적으로 세지 않고, 빠른 이벤트로 깨어납니다. 서비스가 바뀌면 상태를 읽어 비교하고, 태스크가 실패하면 그 태스크를 교체합니다. 이 이벤트는 오케스트레이터 자신이 가진 기록의 사본에서 나오므로 네트워크를 지나지 않습니다. 그리고 오케스트레이터는 시작할 때마다 무엇을 놓쳤을지 모르므로 기록 전체를 점검합니다.
 
-essay-manager-hears-all = 모든 머신의 하트비트가 들립니다.
-essay-manager-waits = { $host }의 소식이 없습니다. { $left }초 뒤 포기합니다.
-essay-manager-gave-up = { $host } 머신을 포기했습니다.
-
 essay-heartbeat-title = 루프가 보는 것은 세상이 아니라 기록이다
 essay-heartbeat-before =
     오케스트레이터는 *매니저*라는 머신에서 돌며, 다른 머신을 직접 볼 수 없습니다. 머신들이 보고한 내용의 기록을 읽을 뿐입니다.
-    죽은 머신은 아무것도 보고하지 않습니다. 그래서 머신마다 몇 초에 한 번 *하트비트*를 보내고, 매니저는 약 세 주기 동안 소식이 없으면 그 머신을 포기합니다. 플러그를 뽑아 보고, 다른 주기로도 해 보세요.
-essay-heartbeat-slider = 하트비트 주기 { $seconds }초
-essay-heartbeat-every = 주기 { $seconds }초
-essay-heartbeat-crash = node2의 플러그 뽑기
-essay-heartbeat-measure = 기록이 틀렸던 시간
-essay-heartbeat-start = 기록과 실제가 일치합니다.
-essay-heartbeat-wrong = 두 개만 실행 중인데 기록에는 아직 세 개입니다. 그래서 루프가 보기에는 고칠 것이 없습니다.
-essay-heartbeat-noticed = 기록이 현실을 따라잡았습니다. 이제 루프가 차이를 보고 교체를 계획합니다.
-essay-heartbeat-healed = 다시 세 개가 실행 중입니다. 슬라이더를 옮기고 플러그를 한 번 더 뽑아 보세요.
+    죽은 머신은 아무것도 보고하지 않습니다. 그래서 머신마다 몇 초에 한 번 *하트비트*를 보내고, 그때마다 약 세 주기짜리 타이머가 다시 시작됩니다. 타이머가 끝나면 매니저는 그 머신을 *Down*으로 기록합니다. 아무 머신이나 전원 버튼을 눌러 보고, 다른 주기로도 해 보세요. 여기서는 눈으로 볼 수 있도록 메시지가 0.5초 걸리지만, 실제로는 1밀리초도 걸리지 않습니다.
+essay-heartbeat-slider = 주기 { $seconds }초
+essay-heartbeat-crash = 플러그 뽑기
+essay-heartbeat-outage = 장애 시간, 주기 { $seconds }초
 essay-heartbeat-after =
     복구 자체는 빨랐습니다. 장애 시간의 대부분은 알아채는 데 쓰였습니다. Swarm의 기본값인 5초에서는 기록이 9초에서 17초 동안 틀립니다.
     그렇다면 왜 1초 만에 포기하지 않을까요? 조용하다고 늘 죽은 것은 아니기 때문입니다.
@@ -133,35 +163,21 @@ essay-heartbeat-after =
 essay-partition-title = 조용하다고 죽은 것은 아니다
 essay-partition-before =
     이번 프로그램은 데이터베이스이고, 정확히 하나만 원합니다. 그 머신은 전원은 그대로인데 네트워크가 끊깁니다. 이것을 *파티션*(네트워크 분할)이라고 합니다.
-essay-partition-cut = node1 고립시키기
+    케이블을 끊고 매니저를 지켜보세요. 그다음 시간을 되돌려 이번에는 플러그를 뽑아 보세요. 매니저에게는 아무 차이가 없습니다.
+essay-partition-cut = 데이터베이스 고립시키기
 essay-partition-heal = 네트워크 복구
-essay-partition-start = 원하는 데이터베이스도 하나, 기록된 것도 하나, 실행 중인 것도 하나입니다.
-essay-partition-silent = 매니저에게는 죽은 머신과 똑같아 보입니다. 하지만 데이터베이스는 여전히 실행 중입니다.
-essay-partition-double = 하나를 원하는데 둘이 실행 중입니다. 매니저는 예전 것에 멈추라고 할 수 없고, 문제를 보지도 못합니다.
-essay-partition-returning = 네트워크가 돌아왔습니다. node1은 자신이 포기되었다는 것을 아직 모릅니다.
-essay-partition-healed = node1이 자기 데이터베이스가 교체되었음을 알고 그것을 멈췄습니다. 다시 하나만 실행됩니다.
-essay-partition-in-time = 아무것도 교체되기 전에 네트워크가 돌아왔습니다. 처음으로 돌아가 더 오래 끊어 보세요.
+essay-partition-outage = 교체까지
 essay-partition-after =
     루프는 잘못한 것이 없습니다. 기록을 여러분이 원하는 상태에 맞췄을 뿐입니다. 그러나 어떤 타임아웃도 죽은 머신과 조용한 머신을 구별하지 못합니다. 웹 서버가 둘이면 해가 없습니다. 데이터베이스가 둘이면 서로 모르는 주문을 각자 받을 수 있는데, 이를 *스플릿 브레인*이라고 합니다.
     그러므로 “하나”는 기록상의 하나입니다. 두 머신에서 실행되어서는 안 된다면 데이터베이스를 그 머신에 묶어 두고, 머신이 멈추면 함께 멈춘다는 것을 받아들여야 합니다.
 
 essay-failover-title = 루프 자신이 죽는다면?
 essay-failover-before =
-    클러스터에는 매니저가 여럿일 수 있습니다. 그중 하나인 *리더*가 루프를 돌립니다. 기록의 모든 변경은 로그에 들어가고, 매니저의 과반이 사본을 가져야 유효합니다. 이를 위한 프로토콜이 *Raft*입니다.
+    클러스터에는 매니저가 여럿일 수 있고, 저마다 기록의 사본을 가집니다. 그중 하나인 *리더*가 루프를 돌립니다. 모든 변경은 로그에 들어가고, 매니저의 과반이 가져야 유효합니다. 리더의 하트비트를 10초에서 20초 동안 듣지 못한 매니저는 다른 매니저에게 투표를 요청합니다. 이 프로토콜이 *Raft*입니다.
     웹사이트의 버전 2를 요청하세요. 루프가 컨테이너를 하나씩 교체하는데, 이것이 *롤링 업데이트*입니다. 그리고 절반쯤에서 리더를 죽여 보세요.
 essay-failover-update = 버전 2로 업데이트
 essay-failover-crash = 리더의 플러그 뽑기
-essay-failover-wanted = 버전 { $version } 원함
-essay-failover-done = web.{ $slot } 교체됨
-essay-failover-loop-runs = { $leader }에서 돕니다.
-essay-failover-loop-stands = 리더가 선출될 때까지 어디서도 돌지 않습니다.
-essay-failover-start = 컨테이너 네 개가 버전 1을 실행 중입니다. 세 매니저의 로그는 모두 같습니다.
-essay-failover-updating = 리더 { $leader }에서 컨테이너를 차례로 교체하고, 하나하나가 로그에 남습니다.
-essay-failover-halfway = 넷 중 둘이 교체되었습니다. 리더를 잃기에 가장 나쁜 순간입니다.
-essay-failover-no-leader = 루프가 돌지 않아 업데이트가 멈췄습니다. 나머지가 리더를 뽑는 동안에도 실행 중인 것은 그대로입니다.
-essay-failover-succeeded = 새 리더는 { $leader }입니다. 비교해 보니 버전 2를 원하는데 아직 버전 1인 컨테이너가 있습니다.
-essay-failover-finished = 새 리더 { $leader }에서 자기가 시작하지도 않은 업데이트를 끝냈습니다. 아무도 다시 요청하지 않았습니다.
-essay-failover-undisturbed = 업데이트가 끝났습니다. 처음으로 돌아가 리더 없이도 해 보세요.
+essay-failover-outage = 리더 교체
 essay-failover-after =
     예전 리더는 아무것도 넘겨주지 않았습니다. 후임자에게는 남은 단계의 목록이 필요 없었습니다. 할 일이란 원하는 것과 기록된 것의 차이일 뿐이기 때문입니다. 이것이 상태를 보는 방식의 보상입니다. 한 루프가 멈춘 곳에서 어느 루프든 이어 갈 수 있습니다.
 

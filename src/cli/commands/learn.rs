@@ -14,6 +14,7 @@ use scenarios::missions::course::{self, CHAPTERS, Entry};
 use scenarios::missions::{Mission, is_mission};
 use scenarios::{limits, text_of};
 
+use super::open::ESSAY;
 use crate::arguments::LearnArguments;
 use crate::failure::CliError;
 use crate::{ExitStatus, files, language, output, parallel};
@@ -47,7 +48,11 @@ fn find(name: &str, locale: Locale) -> Result<(Mission, Option<Entry>), CliError
         return Ok((entry.mission(locale), Some(entry)));
     }
     if !Path::new(name).exists() && !name.contains(['.', '/', std::path::MAIN_SEPARATOR]) {
-        return Err(CliError::refused(format!("unknown mission `{name}`"), course::help(name)));
+        let help = match name {
+            ESSAY => format!("`swarm-sim open {ESSAY}` opens the essay of that name"),
+            _ => course::help(name),
+        };
+        return Err(CliError::refused(format!("unknown mission `{name}`"), help));
     }
     let bytes = files::read_input(name, &limits::SCENARIO_FILE)?;
     if !is_mission(&bytes)
@@ -76,8 +81,16 @@ pub(super) fn file_for_page(name: &str) -> Result<Option<serde_json::Value>, Cli
 
 /// The command that plays a mission, in the language that was asked for.
 fn command(entry: Entry, arguments: &LearnArguments) -> String {
-    let lang = arguments.lang.map(|locale| format!(" --lang {}", locale.code())).unwrap_or_default();
-    format!("swarm-sim learn {}{lang}", entry.name)
+    format!("swarm-sim learn {}{}", entry.name, lang_option(arguments))
+}
+
+/// The command that opens the essay, in the language that was asked for.
+fn essay_command(arguments: &LearnArguments) -> String {
+    format!("swarm-sim open {ESSAY}{}", lang_option(arguments))
+}
+
+fn lang_option(arguments: &LearnArguments) -> String {
+    arguments.lang.map(|locale| format!(" --lang {}", locale.code())).unwrap_or_default()
 }
 
 fn list(arguments: &LearnArguments, locale: Locale) -> Text {
@@ -92,6 +105,8 @@ fn list(arguments: &LearnArguments, locale: Locale) -> Text {
         }
         text.end_line();
     }
+    text.plain(format!("{} ", say!(locale, "mission-read-first")));
+    text.push(Tone::Command, format!("{}\n", essay_command(arguments)));
     if let Some(first) = course::entries().next() {
         text.plain(format!("{} ", say!(locale, "mission-begin-with")));
         text.push(Tone::Command, format!("{}\n", command(first, arguments)));

@@ -3,6 +3,7 @@
 //! Cross-origin requests and DNS rebinding are rejected, so that no other web page can use the address. It only runs
 //! scenarios; their commands see the files beside the scenario, as `run` does. What the page has from a link, it sends to
 //! a route whose commands see no files.
+use std::path::Path;
 use std::sync::Arc;
 
 use axum::Router;
@@ -27,6 +28,9 @@ use crate::{ExitStatus, language, output};
 const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; img-src data:; \
                       connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
+/// The name that opens the essay, unless a file has it.
+pub(super) const ESSAY: &str = "reconciliation";
+
 /// What all requests share.
 struct Served {
     page: String,
@@ -43,6 +47,11 @@ impl Served {
 
 pub(crate) fn run(arguments: &OpenArguments) -> Result<ExitStatus, CliError> {
     let OpenArguments { file, stack, ties, lang, port, no_browser } = arguments;
+    if file.as_deref() == Some(ESSAY) && !stack && !Path::new(ESSAY).is_file() {
+        let source = ScenarioSource::playground().with_ties(ties.rule())?;
+        let page = page(&source, *lang, ("essay", true.into()))?;
+        return serve(Served::new(page, source), *port, *no_browser);
+    }
     let mission = file.as_deref().map(super::learn::file_for_page).transpose()?.flatten();
     let source = match file.as_ref().filter(|_| mission.is_none()) {
         Some(file) => ScenarioSource::find(file, *stack, Destination::Memory)?,
@@ -83,7 +92,7 @@ fn serve(served: Served, port: Option<u16>, no_browser: bool) -> Result<ExitStat
 }
 
 /// The page with its first run. It also learns whether commands can read files, which language the user has chosen, and
-/// the name by which a link finds the scenario, and what to open first: a `mission` file or a `diagnosis`.
+/// the name by which a link finds the scenario, and what to open first: a `mission` file, a `diagnosis` or the `essay`.
 fn page(
     source: &ScenarioSource,
     lang: Option<Locale>,

@@ -32,6 +32,7 @@ pub(crate) const EXIT_CODES: [(u8, &str); 5] = [
 
 /// The examples in the help of the program itself.
 pub(crate) const FIRST_EXAMPLES: &[Example] = &[
+    ("Read how a cluster repairs itself, with live figures", "swarm-sim open reconciliation"),
     ("See what happens when a worker loses power", "swarm-sim run worker-failure"),
     ("Begin a scenario of your own", "swarm-sim new > first.yaml"),
     ("Simulate the deployment of your stack file", "swarm-sim run docker-stack.yml"),
@@ -82,6 +83,7 @@ const LIST: Page = page(
 const OPEN: Page = page(
     "open",
     &[
+        ("Read how a cluster repairs itself, with live figures", "swarm-sim open reconciliation"),
         ("Build a swarm by hand, or play missions", "swarm-sim open"),
         ("Watch the managers elect a new leader", "swarm-sim open leader-failover"),
         ("Try faults on your own stack", "swarm-sim open docker-stack.yml"),

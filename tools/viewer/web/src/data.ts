@@ -170,7 +170,7 @@ export interface Library {
 export type PageData =
   | { run: RunData }
   | { deflated: string }
-  | { engine: 'http'; first: Answer & { name?: string; files?: boolean; lang?: string; diagnosis?: string; mission?: { name: string; text: string } | null } }
+  | { engine: 'http'; first: Answer & { name?: string; files?: boolean; lang?: string; diagnosis?: string; essay?: boolean; mission?: { name: string; text: string } | null } }
   | { engine: 'wasm' }
   | { engine: 'session'; grammar: Grammar }
   | string;

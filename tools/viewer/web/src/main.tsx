@@ -144,7 +144,7 @@ async function start(data: PageData): Promise<void> {
     diagnosis.value = data.first.diagnosis ?? '';
     const base = name === undefined ? { text, label } : { name };
     accept({ base, typed: [] }, data.first);
-    await Promise.all([loadLibrary(), followAddress(base)]);
+    await Promise.all([loadLibrary(), followAddress(base, data.first.essay)]);
     if (data.first.mission) openFile(data.first.mission.name, data.first.mission.text);
   } else {
     engine.value = inWorker();

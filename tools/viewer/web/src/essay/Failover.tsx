@@ -1,101 +1,63 @@
-/** The leader dies during a rolling update, and its successor finishes it from the Raft log. */
+/** The leader dies during a rolling update, and its successor finishes it from its own copy of the record. */
 import type { Run } from '../run';
-import { type Host, isAlive, logOf, type Moment, State, taskAt } from '../views/LoopData';
-import type { Tile } from '../views/LoopRows';
+import { logOf, State } from '../views/LoopData';
 import { t } from '../words';
-import { managers, runs, serviceAt, SETTINGS, tile, until } from './clusters';
-import { BEGIN, type Design, SECOND, written } from './experiment';
-import { Button, Doing, Figure, Row, useExperiment } from './Figure';
+import { lastRequest, raftCaption } from './captions';
+import { Drawing } from './drawing/Drawing';
+import { Legend } from './drawing/Messages';
+import { type Pause, SECOND, type Timed } from './experiment';
+import { Button, Figure, useExperiment } from './Figure';
+import { captionText, Counts, RecoveryBars } from './Readouts';
+import { leaderRecovery } from './recovery';
+import { type SwarmAction, swarmControls, swarmDesign, type SwarmDesign } from './swarms';
 
-const SLOTS = [1, 2, 3, 4];
-const LEADER = 'manager1';
+const REPLICAS = 4;
 
-/** The entries of the Raft log that tell how far the update is: its start, and each new task that runs. */
-function milestones(run: Run): { time: number; slot?: number }[] {
-  const isNew = (task: number, time: number): boolean => (taskAt(run, task, time)?.version ?? 0) > 0;
-  const started = run.data.loops.services[0]?.specs.find(([time]) => time > BEGIN)?.[0];
-  const rows = logOf(run, 0).filter(([, , , kind, state]) => kind === 'task-state' && state === State.Running);
-  const updated = rows.flatMap(([time, , , , , , tasks]) => tasks.filter((task) => isNew(task, time)).map((task) => ({ time, slot: taskAt(run, task, time)?.slot })));
-  return started === undefined ? [] : [{ time: started }, ...updated];
+/** If the reader has done nothing but start the update, the clock waits when half of the new tasks are recorded as running. */
+function halfway([run]: Run[], [update, ...others]: Timed<SwarmAction>[]): Pause[] {
+  if (!run || !update || others.length || !('docker' in update) || !update.docker.startsWith('service update')) return [];
+  const started = logOf(run, 0).filter(([time, , , kind, state]) => time > update.at && kind === 'task-state' && state === State.Running);
+  const time = started[REPLICAS / 2 - 1]?.[0];
+  return time === undefined ? [] : [{ time: time + SECOND / 2, name: 'halfway' }];
 }
 
-const DESIGN: Design<{ does: 'update' | 'crash' }> = {
-  scenarios: (actions) => [
-    {
-      name: 'the-leader-dies',
-      cluster: { managers: managers(LEADER, 'manager2', 'manager3'), workers: ['node1', 'node2'], settings: SETTINGS },
-      timeline: [
-        { at: '0s', docker: 'service create --detach --name web --replicas 4 --update-delay 1s web:1' },
-        ...actions.map(({ at, does }) => (does === 'update' ? { at: written(at), docker: 'service update --detach --image web:2 web' } : { at: written(at), fault: { crash: LEADER } })),
-      ],
-      until: until(actions, 60),
-    },
-  ],
-  end: ([run]) => (run ? (milestones(run).at(-1)?.time ?? BEGIN) : BEGIN) + SECOND / 2,
-  pauses([run], actions) {
-    const halfway = run && actions.length === 1 ? milestones(run)[SLOTS.length / 2] : undefined;
-    return halfway ? [{ time: halfway.time + SECOND / 5, name: 'halfway' }] : [];
-  },
-  speed: () => 2.5,
+const DESIGN: SwarmDesign = {
+  ...swarmDesign({
+    name: 'the-leader-dies',
+    managers: ['manager1', 'manager2', 'manager3'],
+    workers: ['node1', 'node2'],
+    // A commit takes six times as long. With twice this latency, agents would time out while they register.
+    latency: 0.12 * SECOND,
+    service: `--name web --replicas ${REPLICAS} web:1`,
+  }),
+  pauses: halfway,
 };
-
-/** A manager with its copy of the log, which ends where it has lost power. */
-function Manager({ run, host, moment }: { run: Run; host: Host; moment: Moment }) {
-  const died = run.data.loops.hosts[host.id]?.find(([, engine]) => engine === 'off')?.[0] ?? Infinity;
-  const role = host.engine === 'off' ? 'no-power' : moment.leader === host.id ? 'leader' : 'follower';
-  const entries = milestones(run).filter(({ time }) => time <= Math.min(died, moment.time));
-  return (
-    <div class={`essay-manager is-${role}`}>
-      <p>
-        <b>{host.name}</b> <small>{t(`essay-tile-${role}`)}</small>
-      </p>
-      <ol>
-        <li>{t('essay-failover-wanted', { version: 1 })}</li>
-        {entries.map(({ time, slot }) => (
-          <li key={time}>{slot === undefined ? t('essay-failover-wanted', { version: 2 }) : t('essay-failover-done', { slot })}</li>
-        ))}
-      </ol>
-    </div>
-  );
-}
-
-function containerOf({ tasks }: Moment, slot: number): Tile {
-  const task = tasks.findLast((one) => one.slot === slot && isAlive(one));
-  if (!task || !runs(task)) return tile('starts', `web.${slot}`, 'changing');
-  return tile(task.version > 0 ? 'runs' : 'old', `web.${slot}`, task.version > 0 ? 'new' : 'old');
-}
 
 export function Failover() {
   const experiment = useExperiment(DESIGN);
-  const [[run], time, done] = [experiment.runs.value, experiment.time.value, experiment.actions.value];
-  const moment = serviceAt(run, time);
-  const hasCrashed = moment?.hosts[0]?.engine === 'off';
-  const isFinished = run !== undefined && milestones(run).filter((entry) => entry.time <= time).length > SLOTS.length;
-  const leader = moment?.hosts.find(({ id, engine }) => id === moment.leader && engine === 'runs')?.name;
-  const afterCrash = isFinished ? 'finished' : leader ? 'succeeded' : 'no-leader';
-  const state = !done.length ? 'start' : hasCrashed ? afterCrash : isFinished ? 'undisturbed' : (experiment.pause.value ?? 'updating');
+  const [[run], time] = [experiment.runs.value, experiment.time.value];
+  const scene = run && DESIGN.sceneAt(run, time);
+  const controls = swarmControls(experiment);
+  const leader = scene?.managers.find(({ role }) => role === 'leader');
+  // Only a leader accepts a change, and the reader has one client.
+  const canRequest = run !== undefined && leader !== undefined && lastRequest(run, time) !== 'waiting';
+  const request = (docker: string): void => void (leader && experiment.act({ docker, on: leader.name }));
+  const canUpdate = canRequest && scene?.version === 1;
   const actions = (
     <>
-      <Button label={t('essay-failover-update')} isMain isOff={done.length > 0} onClick={() => experiment.act({ does: 'update' })} />
-      <Button label={t('essay-failover-crash')} isMain isOff={done.length !== 1 || isFinished} onClick={() => experiment.act({ does: 'crash' })} />
+      <Button label={t('essay-failover-update')} isMain isOff={!canUpdate} onClick={() => request('service update --detach --image web:2 web')} />
+      <Button label={t('essay-failover-crash')} isMain={!canUpdate} isOff={!leader} onClick={() => leader && controls.setPower(leader.name, false)} />
     </>
   );
+  const scale = canRequest ? (replicas: number): void => request(`service scale --detach web=${replicas}`) : undefined;
   return (
-    <Figure name="failover" experiment={experiment} status={t(`essay-failover-${state}`, { leader: leader ?? '' })} actions={actions}>
-      {run && moment && (
+    <Figure name="failover" experiment={experiment} status={captionText(run && scene && raftCaption(run, scene, time))} actions={actions}>
+      {run && scene && (
         <>
-          <div class="loop-row" data-row="log">
-            <p class="loop-title">
-              {t('essay-row-log')} <small>{t('essay-row-log-note')}</small>
-            </p>
-            <div class="essay-managers">
-              {moment.hosts.filter(({ availability }) => availability === 'DRAIN').map((host) => (
-                <Manager key={host.id} run={run} host={host} moment={moment} />
-              ))}
-            </div>
-          </div>
-          <Doing who="loop" tone={leader ? 'acts' : 'harm'} text={leader ? t('essay-failover-loop-runs', { leader }) : t('essay-failover-loop-stands')} />
-          <Row row="real" columns={SLOTS.map((slot) => [containerOf(moment, slot)])} />
+          <Counts desired={scene.desired} suffix={`× v${scene.version ?? ''}`} actual={scene.actual} scale={{ run: scale }} />
+          <Drawing scene={scene} label={t('essay-drawing')} controls={controls} />
+          <Legend kinds={['raft-heartbeat', 'entries']} ring={t('essay-legend-election')} />
+          <RecoveryBars recoveries={[{ title: t('essay-failover-outage'), phases: leaderRecovery(run, time), time }]} shortestScale={20 * SECOND} />
         </>
       )}
     </Figure>

@@ -1,7 +1,7 @@
 /** The frame of a figure, and the parts that several figures have. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useEffect, useMemo } from 'preact/hooks';
+import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { linkToScenario } from '../address';
 import { problem } from '../engine';
 import type { Line } from '../views/LoopLines';
@@ -37,7 +37,7 @@ function ClockButton<Action>({ experiment }: { experiment: Experiment<Action> })
   const isPlaying = experiment.isPlaying.value;
   const isOver = experiment.time.value >= experiment.end && experiment.pause.value === null;
   const label = t(isStepwise.value ? 'essay-step' : isPlaying || isOver ? 'essay-pause' : 'essay-continue');
-  return <Button label={label} isMain={!isPlaying && !isOver} isOff={isOver || experiment.isBusy.value} onClick={() => (isPlaying ? experiment.stop() : experiment.proceed())} />;
+  return <Button label={label} isMain={!isPlaying && !isOver && !experiment.isDrawn} isOff={isOver || experiment.isBusy.value} onClick={() => (isPlaying ? experiment.stop() : experiment.proceed())} />;
 }
 
 function PlaygroundLink<Action>({ experiment }: { experiment: Experiment<Action> }) {
@@ -47,10 +47,39 @@ function PlaygroundLink<Action>({ experiment }: { experiment: Experiment<Action>
   return <a href={link}>{t('essay-open')}</a>;
 }
 
+/** Sets the clock to any moment of the figure. */
+function TimeSlider<Action>({ experiment }: { experiment: Experiment<Action> }) {
+  const step = SECOND / 10;
+  const passed = experiment.time.value - BEGIN;
+  return (
+    <input
+      type="range"
+      aria-label={t('essay-time')}
+      aria-valuetext={t('essay-clock', { seconds: tenths(passed) })}
+      max={Math.ceil((experiment.end - BEGIN) / step)}
+      value={Math.round(passed / step)}
+      onInput={(event) => experiment.seek(BEGIN + event.currentTarget.valueAsNumber * step)}
+    />
+  );
+}
+
+/** Tells the experiment of a drawing whether most of its figure is in view. */
+function useView<Action>(experiment: Experiment<Action>) {
+  const frame = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (!frame.current || !experiment.isDrawn) return;
+    const threshold = 0.4;
+    const observer = new IntersectionObserver((entries) => experiment.setInView((entries.at(-1)?.intersectionRatio ?? 0) >= threshold), { threshold });
+    observer.observe(frame.current);
+    return () => observer.disconnect();
+  }, []);
+  return frame;
+}
+
 interface FigureProps<Action> {
   name: string;
   experiment: Experiment<Action>;
-  /** What is happening, in a sentence. */
+  /** What is happening, in a sentence. A drawing mostly needs none. */
   status: string;
   /** The buttons for what the reader can do. */
   actions: ComponentChildren;
@@ -62,12 +91,14 @@ interface FigureProps<Action> {
 
 export function Figure<Action>({ name, experiment, status, actions, opens = true, onReset, children }: FigureProps<Action>) {
   const isReady = experiment.runs.value.length > 0;
+  const frame = useView(experiment);
+  const clock = <time>{t('essay-clock', { seconds: tenths(experiment.time.value - BEGIN) })}</time>;
   const reset = (): void => {
     onReset?.();
     void experiment.reset();
   };
   return (
-    <figure id={`figure-${name}`} aria-label={t(`essay-${name}-title`)} aria-busy={experiment.isBusy.value || experiment.isPlaying.value}>
+    <figure id={`figure-${name}`} class={experiment.isDrawn ? 'is-drawn' : undefined} ref={frame} aria-label={t(`essay-${name}-title`)} aria-busy={experiment.isBusy.value || experiment.isPlaying.value}>
       {!isReady && <p class="essay-loading">{problem.value || t('essay-loading')}</p>}
       {isReady && (
         <>
@@ -77,10 +108,17 @@ export function Figure<Action>({ name, experiment, status, actions, opens = true
           </p>
           <div class="essay-actions">
             {actions}
-            <ClockButton experiment={experiment} />
+            {!experiment.isDrawn && <ClockButton experiment={experiment} />}
           </div>
           <div class="essay-tools">
-            <time>{t('essay-clock', { seconds: tenths(experiment.time.value - BEGIN) })}</time>
+            {experiment.isDrawn && (
+              <div class="essay-actions essay-player">
+                <ClockButton experiment={experiment} />
+                <TimeSlider experiment={experiment} />
+                {clock}
+              </div>
+            )}
+            {!experiment.isDrawn && clock}
             <button onClick={reset}>{t('essay-reset')}</button>
             {opens && <PlaygroundLink experiment={experiment} />}
           </div>
@@ -91,16 +129,16 @@ export function Figure<Action>({ name, experiment, status, actions, opens = true
 }
 
 /** A row of tiles in columns. `onClick` gets the index of a column. */
-export function Row({ row, count, columns, onClick }: { row: string; count?: number; columns: Tile[][]; onClick?: (column: number) => void }) {
+export function Row({ row, count, columns, onClick }: { row: string; count: number; columns: Tile[][]; onClick?: (column: number) => void }) {
   const title = t(`essay-row-${row}`);
   return (
-    <RowFrame row={row} title={count === undefined ? title : `${title}: ${count}`} note={t(`essay-row-${row}-note`)} Heading="p">
+    <RowFrame row={row} title={`${title}: ${count}`} note={t(`essay-row-${row}-note`)} Heading="p">
       <Tiles columns={columns} onClick={onClick} />
     </RowFrame>
   );
 }
 
-export function Tiles({ columns, onClick }: { columns: Tile[][]; onClick?: (column: number) => void }) {
+function Tiles({ columns, onClick }: { columns: Tile[][]; onClick?: (column: number) => void }) {
   return (
     <div class="loop-slots" style={{ '--slots': columns.length }}>
       {columns.map((tiles, column) => (

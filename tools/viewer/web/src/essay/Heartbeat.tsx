@@ -1,70 +1,56 @@
 /** A machine dies, and the record is wrong until its heartbeats are missed. */
 import { signal, useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
 import { t } from '../words';
-import { calmAfter, managers, runs, serviceAt, SETTINGS, until } from './clusters';
-import { type Design, SECOND, written } from './experiment';
-import { Bars, Button, Figure, tenths, useExperiment } from './Figure';
-import { Machines } from './Machines';
+import { countRunning } from './drawing/scene';
+import { Button, useExperiment } from './Figure';
+import type { Recovery } from './Readouts';
+import { type Phase, replicaRecovery } from './recovery';
+import { LATENCY, MANAGER, SingleManagerFigure } from './SingleManager';
+import { swarmControls, swarmDesign } from './swarms';
 
-const VICTIM = 'node2';
-const [PERIOD_MIN, PERIOD_DEFAULT, PERIOD_MAX] = [1, 5, 15];
-/** The most measurements that are compared. */
-const BARS_MAX = 3;
+/** With a shorter period, a heartbeat and its answer could take longer than the timeout on these slow links. */
+const [PERIOD_MIN, PERIOD_DEFAULT, PERIOD_MAX] = [2, 5, 8];
 
 /** The seconds between two heartbeats. */
 const period = signal(PERIOD_DEFAULT);
 
-const DESIGN: Design<object> = {
-  scenarios: (actions) => [
-    {
-      name: 'a-machine-dies',
-      cluster: { managers: managers('manager'), workers: ['node1', VICTIM, 'node3'], settings: { ...SETTINGS, heartbeat: `${period.value}s` } },
-      timeline: [{ at: '0s', docker: 'service create --detach --name web --replicas 3 --restart-delay 2s web' }, ...actions.map(({ at }) => ({ at: written(at), fault: { crash: VICTIM } }))],
-      until: until(actions, 4 * period.value + 6),
-    },
-  ],
-  end: calmAfter,
-  speed: () => Math.max(1.5, period.value / 2),
-};
+const DESIGN = swarmDesign({
+  name: 'a-machine-dies',
+  managers: [MANAGER],
+  workers: ['node1', 'node2', 'node3'],
+  latency: LATENCY,
+  service: '--name web --replicas 3 --restart-delay 2s web',
+  settings: () => ({ heartbeat: `${period.value}s` }),
+});
+
+const titleFor = (seconds: number): string => t('essay-heartbeat-outage', { seconds });
 
 export function Heartbeat() {
   const experiment = useExperiment(DESIGN);
-  /** For how long the record was wrong, by the period. */
-  const measured = useSignal<[number, number][]>([]);
-  const [[run], time, [crash]] = [experiment.runs.value, experiment.time.value, experiment.actions.value];
-  const moment = serviceAt(run, time);
-  const victim = moment?.hosts.find(({ name }) => name === VICTIM);
-  const noticed = run?.data.loops.hosts[victim?.id ?? -1]?.find(([, , status]) => status === 'DOWN')?.[0] ?? Infinity;
-  const wrongFor = crash && victim?.engine === 'off' ? Math.min(time, noticed) - crash.at : undefined;
-  useEffect(() => {
-    if (wrongFor !== undefined) measured.value = [...measured.peek().filter(([other]) => other !== period.value).slice(1 - BARS_MAX), [period.value, wrongFor]];
-  }, [wrongFor]);
+  /** The last whole recovery with another period, for comparison. */
+  const earlier = useSignal<{ period: number; phases: Phase[] } | null>(null);
+  const [[run], time] = [experiment.runs.value, experiment.time.value];
+  const scene = run && DESIGN.sceneAt(run, time);
+  const phases = run ? replicaRecovery(run, time) : [];
+  const recoveries: Recovery[] = [{ title: titleFor(period.value), phases, time }];
+  if (earlier.value) recoveries.push({ title: titleFor(earlier.value.period), phases: earlier.value.phases, time: Infinity });
 
   const choose = (seconds: number): void => {
-    // A measurement that is cut short is no result.
-    if (crash && time < noticed) measured.value = measured.value.filter(([other]) => other !== period.value);
+    if (time >= (phases.at(-1)?.until ?? Infinity)) earlier.value = { period: period.value, phases };
     period.value = seconds;
     void experiment.reset();
   };
-  const isHealed = moment?.tasks.filter(runs).length === 3;
-  const state = wrongFor === undefined ? 'start' : time < noticed ? 'wrong' : isHealed ? 'healed' : 'noticed';
+  const inUse = scene?.machines.filter((machine) => countRunning([machine]) > 0) ?? [];
+  const victim = inUse[Math.floor(inUse.length / 2)];
   const actions = (
     <>
+      <Button label={t('essay-heartbeat-crash')} isMain={!phases.length} isOff={!victim} onClick={() => victim && swarmControls(experiment).setPower(victim.name, false)} />
       <label>
         {t('essay-heartbeat-slider', { seconds: period.value })}
         <input type="range" min={PERIOD_MIN} max={PERIOD_MAX} value={period} onInput={(event) => choose(event.currentTarget.valueAsNumber)} />
       </label>
-      <Button label={t('essay-heartbeat-crash')} isMain isOff={crash !== undefined} onClick={() => experiment.act({})} />
     </>
   );
-  const bars = measured.value.toSorted(([one], [other]) => one - other).map(([seconds, value]) => ({ name: t('essay-heartbeat-every', { seconds }), value, text: t('essay-clock', { seconds: tenths(value) }) }));
-  const reset = (): void => void ([measured.value, period.value] = [[], PERIOD_DEFAULT]);
-  return (
-    <Figure name="heartbeat" experiment={experiment} status={t(`essay-heartbeat-${state}`)} actions={actions} onReset={reset}>
-      {moment && <Machines moment={moment} />}
-      <p class="essay-measure">{t('essay-heartbeat-measure')}</p>
-      <Bars bars={bars.length ? bars : [{ name: t('essay-heartbeat-every', { seconds: period.value }), value: 0, text: '–' }]} most={3.3 * PERIOD_MAX * SECOND} />
-    </Figure>
-  );
+  const reset = (): void => void ([earlier.value, period.value] = [null, PERIOD_DEFAULT]);
+  return <SingleManagerFigure name="heartbeat" experiment={experiment} scene={scene} service="web" recoveries={recoveries} actions={actions} onReset={reset} />;
 }

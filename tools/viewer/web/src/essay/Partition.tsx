@@ -1,44 +1,33 @@
-/** A machine is cut off: one database is wanted, and two run. */
-import { isAlive } from '../views/LoopData';
+/** A machine is cut off: one database is desired, and two run. */
 import { t } from '../words';
-import { calmAfter, managers, serviceAt, SETTINGS, until } from './clusters';
-import { type Design, written } from './experiment';
-import { Button, Figure, Row, useExperiment } from './Figure';
-import { Machines } from './Machines';
+import { countRunning } from './drawing/scene';
+import { Button, useExperiment } from './Figure';
+import { replicaRecovery } from './recovery';
+import { LATENCY, MANAGER, SingleManagerFigure } from './SingleManager';
+import { swarmControls, swarmDesign } from './swarms';
 
-const VICTIM = 'node1';
-
-const DESIGN: Design<{ fault: 'cut' | 'heal' }> = {
-  scenarios: (actions) => [
-    {
-      name: 'a-partition',
-      cluster: { managers: managers('manager'), workers: [VICTIM, 'node2'], settings: SETTINGS },
-      timeline: [{ at: '0s', docker: 'service create --detach --name db --restart-delay 2s db' }, ...actions.map(({ at, fault }) => ({ at: written(at), fault: { [fault]: [VICTIM, 'all'] } }))],
-      until: until(actions, 30),
-    },
-  ],
-  end: calmAfter,
-  speed: () => 3,
-};
+const DESIGN = swarmDesign({
+  name: 'a-partition',
+  managers: [MANAGER],
+  workers: ['node1', 'node2', 'node3'],
+  latency: LATENCY,
+  service: '--name db --restart-delay 2s db',
+});
 
 export function Partition() {
   const experiment = useExperiment(DESIGN);
-  const [[run], time, done] = [experiment.runs.value, experiment.time.value, experiment.actions.value];
-  const moment = serviceAt(run, time);
-  const fault = done.findLast(({ at }) => at <= time)?.fault;
-  const isDouble = (moment?.tasks.filter(isAlive).length ?? 0) > 1;
-  const wasReplaced = (moment?.tasks.length ?? 0) > 1;
-  const state = !fault ? 'start' : fault === 'cut' ? (isDouble ? 'double' : 'silent') : isDouble ? 'returning' : wasReplaced ? 'healed' : 'in-time';
+  const [[run], time] = [experiment.runs.value, experiment.time.value];
+  const scene = run && DESIGN.sceneAt(run, time);
+  const { setCut } = swarmControls(experiment);
+  const victim = scene?.machines.find((machine) => !machine.isCutOff && countRunning([machine]) > 0);
+  const cutOff = scene?.machines.find(({ isCutOff }) => isCutOff);
+  const hasTooMany = scene !== undefined && scene.actual > scene.desired;
   const actions = (
     <>
-      <Button label={t('essay-partition-cut')} isMain isOff={done.length > 0} onClick={() => experiment.act({ fault: 'cut' })} />
-      <Button label={t('essay-partition-heal')} isMain={isDouble} isOff={done.length !== 1} onClick={() => experiment.act({ fault: 'heal' })} />
+      <Button label={t('essay-partition-cut')} isMain={!cutOff} isOff={!victim} onClick={() => victim && setCut([MANAGER, victim.name], true)} />
+      <Button label={t('essay-partition-heal')} isMain={hasTooMany} isOff={!cutOff} onClick={() => cutOff && setCut([MANAGER, cutOff.name], false)} />
     </>
   );
-  return (
-    <Figure name="partition" experiment={experiment} status={t(`essay-partition-${state}`)} actions={actions}>
-      <Row row="wanted" count={1} columns={[[{ look: 'plain', name: 'db.1', note: t('essay-tile-anywhere'), kind: '' }]]} />
-      {moment && <Machines moment={moment} cutOff={fault === 'cut' ? VICTIM : undefined} />}
-    </Figure>
-  );
+  const recoveries = run ? [{ title: t('essay-partition-outage'), phases: replicaRecovery(run, time), time }] : [];
+  return <SingleManagerFigure name="partition" experiment={experiment} scene={scene} service="db" recoveries={recoveries} actions={actions} />;
 }

@@ -1,6 +1,6 @@
 /** What the scenarios of the figures share, and the tiles of their containers in the words of the essay. */
 import type { Run } from '../run';
-import { isAlive, isWanted, type Moment, momentOf, State, type Task } from '../views/LoopData';
+import { isWanted, type Moment, momentOf, State, type Task } from '../views/LoopData';
 import type { Look, Tile } from '../views/LoopRows';
 import { t } from '../words';
 import { BEGIN, changesIn, SECOND, written } from './experiment';
@@ -30,7 +30,7 @@ export function tile(look: Look, name: string, state: string): Tile {
 
 export const wantedCopies = (): Tile[][] => COPIES.map((copy) => [{ look: 'plain', name: `web.${copy}`, note: '', kind: '' }]);
 
-export const runs = (task: Task): boolean => task.container === 'running';
+const runs = (task: Task): boolean => task.container === 'running';
 
 /** The container of one copy of a service: it runs, is on its way, or is missing. */
 export function copyOfService(moment: Moment, copy: number): Tile {
@@ -51,19 +51,3 @@ export const plainCopyRuns = (run: Run, copy: number, time: number): boolean => 
 /** The entry of a timeline that starts such a copy. */
 export const startCopy = (at: number, copy: number): object => ({ at: written(at), docker: `run --detach --rm --name web.${copy} web` });
 export const killCopy = (at: number, copy: number): object => ({ at: written(at), docker: `kill web.${copy}` });
-
-/** The tasks that the record has on a machine. */
-export function recordedOn({ tasks }: Moment, host: number): Tile[] {
-  const recorded = tasks.filter((task) => task.host === host && isWanted(task) && task.state <= State.Running);
-  return recorded.map((task) => (task.state === State.Running ? tile('runs', task.name, 'running') : tile('waits', task.name, 'planned')));
-}
-
-/** The containers on a machine, and one that has just died with it. */
-export function realOn({ tasks }: Moment, host: number): Tile[] {
-  return tasks.flatMap((task) => {
-    if (task.host !== host) return [];
-    if (task.container === 'lost') return [tile('lost', task.name, 'dead')];
-    if (!runs(task)) return isAlive(task) ? [tile('old', task.name, 'stopping')] : [];
-    return [isWanted(task) ? tile('runs', task.name, 'running') : tile('stale', task.name, 'unrecorded')];
-  });
-}

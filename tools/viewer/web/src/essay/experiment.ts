@@ -10,6 +10,8 @@ export const SECOND = 1e6;
 export const BEGIN = 10 * SECOND;
 /** Changes that follow each other within this time are one step. */
 const TOGETHER = 150_000;
+/** The real time in which the clock adapts to another speed. */
+const EASING = 80_000;
 
 /** Something that the reader has done, and when. */
 export type Timed<Action> = Action & { at: number };
@@ -28,7 +30,12 @@ export interface Design<Action> {
   end: (runs: Run[], actions: Timed<Action>[]) => number;
   pauses?: (runs: Run[], actions: Timed<Action>[]) => Pause[];
   /** Simulated seconds in a real one. */
-  speed: () => number;
+  speed: (runs: Run[], time: number) => number;
+  /**
+   * Set for a figure with a drawing. Its runs have every message, its clock runs as soon as it is in view, and the reader
+   * can go back. `steps` are the times at which its messages are best seen without motion.
+   */
+  drawn?: { steps: (runs: Run[]) => number[] };
 }
 
 /** A time as scenarios write it. */
@@ -63,12 +70,20 @@ export class Experiment<Action> {
   private passedPauses = new Set<string>();
   private questions = 0;
   private frame = 0;
+  private isInView = false;
+  /** True if the clock of a drawing runs as soon as that is in view. */
+  private waitsForView = false;
 
   constructor(private readonly design: Design<Action>) {}
 
+  get isDrawn(): boolean {
+    return this.design.drawn !== undefined;
+  }
+
   /** When the clock comes to rest. */
   get end(): number {
-    return this.actions.value.length && this.runs.value.length ? this.design.end(this.runs.value, this.actions.value) : BEGIN;
+    const hasBegun = this.runs.value.length > 0 && (this.isDrawn || this.actions.value.length > 0);
+    return hasBegun ? this.design.end(this.runs.value, this.actions.value) : BEGIN;
   }
 
   /** Goes back to the beginning. */
@@ -76,17 +91,42 @@ export class Experiment<Action> {
     this.stop();
     this.passedPauses.clear();
     batch(() => ([this.actions.value, this.time.value, this.pause.value] = [[], BEGIN, null]));
-    await this.simulate();
+    if (!(await this.simulate())) return;
+    this.waitsForView = this.isDrawn;
+    this.setInView(this.isInView);
   }
 
-  /** Does something now, and shows what follows. */
+  /** The clock of a drawing stands still while the reader cannot see it. */
+  setInView(isInView: boolean): void {
+    this.isInView = isInView;
+    if (isInView && this.waitsForView && !isStepwise.value) {
+      this.proceed();
+    } else if (!isInView && this.isPlaying.value) {
+      this.stop();
+      this.waitsForView = true;
+    }
+  }
+
+  /** Does something now, and shows what follows. It replaces whatever the reader had done at later times. */
   async act(action: Action): Promise<void> {
-    const at = Math.ceil(this.time.value / 1_000) * 1_000 + 1_000;
-    this.actions.value = [...this.actions.value, { ...action, at }];
+    if (this.isDrawn) this.stop();
+    // Until the engine has answered, the clock is still before the latest action.
+    const earlier = this.actions.value.filter(({ at }) => this.isBusy.value || at <= this.time.value);
+    const at = Math.ceil(Math.max(this.time.value, earlier.at(-1)?.at ?? 0) / 1_000) * 1_000 + 1_000;
+    this.actions.value = [...earlier, { ...action, at }];
     if (!(await this.simulate())) return;
     // With reduced motion, the first step is the action itself.
+    if (isStepwise.value && this.isDrawn) return this.seek(at + TOGETHER);
     if (!isStepwise.value) this.time.value = Math.max(this.time.value, at);
     this.proceed();
+  }
+
+  /** Stops the clock, and sets it to any time. */
+  seek(time: number): void {
+    this.stop();
+    const pauses = this.design.pauses?.(this.runs.value, this.actions.value) ?? [];
+    this.passedPauses = new Set(pauses.filter((pause) => pause.time <= time).map(({ name }) => name));
+    batch(() => ([this.time.value, this.pause.value] = [Math.min(time, this.end), null]));
   }
 
   /** Lets the clock run to its next pause or the end, or moves it to the next change. */
@@ -97,11 +137,13 @@ export class Experiment<Action> {
     this.stop();
     this.isPlaying.value = true;
     let before = performance.now();
+    let speed = this.design.speed(this.runs.value, this.time.value);
     const tick = (now: number): void => {
       // A hidden tab gets no frames, and must not skip what the reader has not seen.
-      const passed = Math.min(Math.max(0, now - before), 250) * 1_000 * this.design.speed();
+      const passed = Math.min(Math.max(0, now - before), 250) * 1_000;
       before = now;
-      if (this.advance(this.time.value + passed)) this.frame = requestAnimationFrame(tick);
+      speed += (this.design.speed(this.runs.value, this.time.value) - speed) * Math.min(1, passed / EASING);
+      if (this.advance(this.time.value + passed * speed)) this.frame = requestAnimationFrame(tick);
       else this.isPlaying.value = false;
     };
     this.frame = requestAnimationFrame(tick);
@@ -109,6 +151,7 @@ export class Experiment<Action> {
 
   stop(): void {
     cancelAnimationFrame(this.frame);
+    this.waitsForView = false;
     this.isPlaying.value = false;
   }
 
@@ -123,11 +166,13 @@ export class Experiment<Action> {
     return time < limit;
   }
 
-  /** The end of the next changes that belong together. */
+  /** The end of the next changes that belong together, unless a message is to be seen before. */
   private nextChange(): number {
-    const later = this.runs.value.flatMap(changesIn).filter((time) => time > this.time.value);
+    const isLater = (time: number): boolean => time > this.time.value;
+    const later = this.runs.value.flatMap(changesIn).filter(isLater);
     const first = Math.min(this.end, ...later);
-    return Math.max(first, ...later.filter((time) => time < first + TOGETHER));
+    const messages = this.design.drawn?.steps(this.runs.value).filter(isLater) ?? [];
+    return Math.min(Math.max(first, ...later.filter((time) => time < first + TOGETHER)), ...messages);
   }
 
   /** Asks the engine. False if there is no answer, or a later question has replaced this one. */
@@ -135,7 +180,8 @@ export class Experiment<Action> {
     const number = ++this.questions;
     this.isBusy.value = true;
     const texts = this.design.scenarios(this.actions.value).map(yaml);
-    const answers = await Promise.all(texts.map((text) => ask<Answer>({ ask: 'run', text, label: 'figure.yaml' })));
+    const question = this.isDrawn ? { ask: 'figure' } : { ask: 'run', label: 'figure.yaml' };
+    const answers = await Promise.all(texts.map((text) => ask<Pick<Answer, 'run'>>({ ...question, text })));
     if (number !== this.questions || !answers.every((answer) => answer !== null)) return false;
     batch(() => {
       this.runs.value = answers.map((answer) => new Run(answer.run));
