@@ -275,6 +275,7 @@ fn missions_are_listed_by_position_and_found_by_their_released_numbers() {
     for (index, entry) in course::entries().enumerate() {
         reads(&list, &[&format!(" {}. {} ", index + 1, entry.name)]);
     }
+    reads(&list, &["Read first, in ten minutes: swarm-sim open reconciliation"]);
     reads(&learn(&folder, &["13", "--goal"], ""), &["The number 13 stands for `form-a-swarm`"]);
     assert!(!learn(&folder, &["form-a-swarm", "--goal"], "").stdout.contains("The number"));
 }

@@ -7,7 +7,6 @@ essay-intro =
     The figures are not films. Each runs a simulated Docker Swarm, and you are the one who breaks it.
 
 essay-first = Read first: How a cluster repairs itself (ten minutes)
-essay-link = Read first
 essay-to-course = Course
 essay-to-playground = Playground
 essay-begin-course = Begin the course

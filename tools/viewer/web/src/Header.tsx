@@ -229,11 +229,6 @@ export function Header({ shown }: { shown: Run }) {
       <div class="tools" onFocusOut={close}>
         {diagnosis.value && <Diagnosis />}
         {library.value && (
-          <a class="to-essay" href="#&essay" title={t('essay-first')}>
-            {t('essay-link')}
-          </a>
-        )}
-        {library.value && (
           <button class="missions" aria-pressed={mission.value !== null} onClick={() => (mission.value = mission.value === null ? '' : null)}>
             {t('page-missions')}
           </button>

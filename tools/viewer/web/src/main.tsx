@@ -8,6 +8,7 @@ import type { PageData } from './data';
 import { diagnosis } from './Diagnosis';
 import { accept, engine, follow, grammar, hasFiles, inWorker, isGone, isServed, loadLibrary, overHttp, PLAYGROUND, problem } from './engine';
 import { Essay } from './essay/Essay';
+import { EssayLink } from './essay/EssayLink';
 import { FileEditor } from './FileEditor';
 import { dataIn, Header, inflated, LinkNotice } from './Header';
 import { comparedAt, Comparison } from './kubernetes/Comparison';
@@ -65,6 +66,7 @@ function Playground() {
       <Header shown={shown} />
       <main>
         <LinkNotice />
+        <EssayLink />
         {beside ? (
           <p class="now">
             <Clock />

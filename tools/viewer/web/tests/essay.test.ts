@@ -1,86 +1,21 @@
 /** Plays each figure of the essay, and has the program confirm its claim for the scenario that the figure ran. */
-import { spawnSync } from 'node:child_process';
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import axe from 'axe-core';
-import type { Browser, BrowserContextOptions, Locator, Page } from 'playwright-core';
+import type { Browser, BrowserContextOptions } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { parse } from 'yaml';
-import { openPage, program, serve, settled, startBrowser } from './program';
+import { BEGIN, type Essay, essayAt, FIGURES } from './figures';
+import { openPage, serve, settled, startBrowser } from './program';
 
 let browser: Browser;
 let served: Awaited<ReturnType<typeof serve>>;
 beforeAll(async () => {
-  [browser, served] = await Promise.all([startBrowser(), serve()]);
+  [browser, served] = await Promise.all([startBrowser(), serve('reconciliation')]);
 });
 afterAll(async () => {
   served.stop();
   await browser.close();
 });
 
-/** The scenarios of the figures begin with this many seconds that the reader does not see. */
-const BEGIN = 10;
-const FIGURES = ['desired', 'hand', 'triggers', 'heartbeat', 'partition', 'failover'];
-
-/** A figure whose clock moves only when it is told to, as it does with reduced motion. */
-class Figure {
-  readonly frame: Locator;
-
-  constructor(
-    page: Page,
-    name: string,
-    /** The latest text of each scenario that the page has run, by its name. */
-    private readonly scenarios: Map<string, string>,
-  ) {
-    this.frame = page.locator(`#figure-${name}`);
-  }
-
-  async idle(): Promise<void> {
-    await this.frame.and(this.frame.page().locator('[aria-busy=false]')).waitFor();
-  }
-
-  async press(name: string): Promise<void> {
-    await this.frame.getByRole('button', { name, exact: true }).click();
-    await this.frame.page().evaluate(() => new Promise(requestAnimationFrame));
-    await this.idle();
-  }
-
-  status = (): Promise<string> => this.frame.getByRole('status').innerText();
-  title = async (row: string): Promise<string> => (await this.frame.locator(`[data-row=${row}] .loop-title`).innerText()).replace(/\s+what.*/s, '');
-  /** The time of the scenario, in seconds. */
-  time = async (): Promise<number> => BEGIN + parseFloat(await this.frame.locator('time').innerText());
-  bars = async (): Promise<number[]> => (await this.frame.locator('.essay-bars dd').allInnerTexts()).map((text) => parseFloat(text));
-
-  /** Takes steps until the figure says this. */
-  async stepUntil(words: string): Promise<void> {
-    for (let steps = 0; !(await this.status()).includes(words); steps++) {
-      if (steps === 200) throw new Error(`the figure never says "${words}"`);
-      await this.press('Next step');
-    }
-  }
-
-  /** Has `swarm-sim test` check expectations about a scenario of the figure, which runs ten minutes longer and may get further entries. */
-  confirm(name: string, expectations: object[], entries: object[] = []): void {
-    const { until, timeline, ...scenario } = parse(this.scenarios.get(name) ?? '') as { until: string; timeline: object[] };
-    const file = join(mkdtempSync(join(tmpdir(), 'swarm-sim-')), 'figure.yaml');
-    writeFileSync(file, JSON.stringify({ ...scenario, timeline: [...timeline, ...entries], until: `${parseFloat(until) + 600}s`, expect: expectations }));
-    const { status, stdout, stderr } = spawnSync(program, ['test', file], { encoding: 'utf8' });
-    expect(status, stdout + stderr).toBe(0);
-  }
-}
-
-async function openEssay(options: BrowserContextOptions = {}): Promise<{ page: Page; errors: string[]; figure: (name: string) => Figure }> {
-  const { page, errors } = await openPage(browser, 'about:blank', { viewport: { width: 1366, height: 680 }, reducedMotion: 'reduce', ...options });
-  const scenarios = new Map<string, string>();
-  page.on('request', (request) => {
-    const { text } = (request.postDataJSON() ?? {}) as { text?: string };
-    if (text) scenarios.set((parse(text) as { name: string }).name, text);
-  });
-  await page.goto(`${served.address}#&essay`);
-  await page.locator('.essay-picture').nth(FIGURES.length - 1).waitFor();
-  return { page, errors, figure: (name) => new Figure(page, name, scenarios) };
-}
+const openEssay = (options: BrowserContextOptions = {}): Promise<Essay> => essayAt(browser, served.address, options);
 
 const at = (seconds: number): string => `${seconds.toFixed(1)}s`;
 
@@ -89,7 +24,7 @@ test('a stopped container comes back, and the playground has the same run', asyn
   const desired = figure('desired');
   await desired.press('Stop a container');
   const stopped = await desired.time();
-  expect([await desired.title('wanted'), await desired.title('real')]).toEqual(['Wanted: 3', 'Real: 2']);
+  expect([await desired.title('wanted'), await desired.title('real')]).toEqual(['Desired: 3', 'Actual: 2']);
   await desired.stepUntil('Three run again');
   const healed = await desired.time();
   desired.confirm('desired-state', [
@@ -111,11 +46,11 @@ test('the reader repairs by hand, and then the loop pauses at each of its steps 
   const { errors, figure } = await openEssay();
   const hand = figure('hand');
   await hand.press('Play it yourself');
-  expect(await hand.title('real')).toBe('Real: 2');
+  expect(await hand.title('real')).toBe('Actual: 2');
   await hand.press('web.2 press to start');
-  expect(await hand.title('real')).toBe('Real: 3');
+  expect(await hand.title('real')).toBe('Actual: 3');
   await hand.stepUntil('That was twenty seconds');
-  expect([await hand.time(), await hand.title('real')]).toEqual([BEGIN + 20, 'Real: 0']);
+  expect([await hand.time(), await hand.title('real')]).toEqual([BEGIN + 20, 'Actual: 0']);
 
   await hand.press('Let the loop play');
   for (const phase of ['Observe', 'Compare', 'Act']) {
@@ -134,15 +69,12 @@ test('the reader repairs by hand, and then the loop pauses at each of its steps 
 test('after a lost message, only the level-triggered controller recovers', async () => {
   const { errors, figure } = await openEssay();
   const triggers = figure('triggers');
-  const running = (): Promise<number[]> => Promise.all(['edge', 'level'].map((side) => triggers.frame.locator(`[data-side=${side}] .is-runs`).count()));
-  await triggers.press('Stop a container');
-  expect(await running()).toEqual([2, 2]);
-  await triggers.stepUntil('Both have recovered');
-  await triggers.press('Stop one, and lose the message');
+  await triggers.press('Stop one, lose the message');
+  await triggers.stepUntilDrawn('[data-side=edge] .message.is-lost');
   await triggers.stepUntil('Only the level-triggered controller');
-  expect(await running()).toEqual([2, 3]);
-  const muchLater = [{ at: '500s', id: 'look', docker: 'inspect web.1 web.2 web.3' }];
-  triggers.confirm('edge-triggered', [{ command: 'look', fails: 'web.3' }], muchLater);
+  expect(await triggers.frame.locator('[data-count=actual] b').allInnerTexts()).toEqual(['2', '3']);
+  const muchLater = [{ at: '500s', id: 'look', on: 'node1', docker: 'inspect web.1 web.2 web.3' }];
+  triggers.confirm('edge-triggered', [{ command: 'look', fails: 'web.2' }], muchLater);
   triggers.confirm('level-triggered', [{ command: 'look', succeeds: true }], muchLater);
   expect(errors).toEqual([]);
 });
@@ -150,55 +82,90 @@ test('after a lost message, only the level-triggered controller recovers', async
 test('the record is wrong for about three heartbeats, however long those are', async () => {
   const { errors, figure } = await openEssay();
   const heartbeat = figure('heartbeat');
-  for (const period of [5, 12]) {
-    await heartbeat.frame.getByRole('slider').fill(String(period));
+  for (const period of [3, 8]) {
+    await heartbeat.frame.getByRole('slider', { name: 'Period' }).fill(String(period));
     await heartbeat.idle();
-    await heartbeat.press('Pull the plug of node2');
-    expect([await heartbeat.title('recorded'), await heartbeat.title('real')]).toEqual(['Recorded: 3', 'Real: 2']);
-    await heartbeat.stepUntil('Three run again');
-    const wrongFor = (await heartbeat.bars()).at(-1) ?? 0;
-    expect(wrongFor / period).toSatisfy((periods: number) => periods > 1.8 && periods < 3.4);
+    await heartbeat.press('Pull the plug of node3');
+    expect((await heartbeat.view()).counts).toEqual({ desired: 3, recorded: 3, actual: 2 });
+    await heartbeat.seek(Infinity);
+    const [noticing = 0, delay = 0, starting = 0] = await heartbeat.phases();
+    expect(noticing / period).toSatisfy((periods: number) => periods > 1.2 && periods < 3.6);
     heartbeat.confirm('a-machine-dies', [
-      { always: [at(BEGIN + 0.1), at(BEGIN + wrongFor - 0.1)], service: 'web', running: 3, alive: 2 },
-      { at: at(BEGIN + wrongFor + 0.1), node: 'node2', status: 'Down' },
+      { always: [at(BEGIN + 0.1), at(BEGIN + noticing - 0.1)], service: 'web', running: 3, alive: 2 },
+      { at: at(BEGIN + noticing + 0.1), node: 'node3', status: 'Down' },
+      { at: at(BEGIN + noticing + delay + starting - 0.3), service: 'web', alive: 2 },
+      { at: at(BEGIN + noticing + delay + starting + 0.3), service: 'web', alive: 3 },
     ]);
   }
+  expect(await heartbeat.frame.locator('.essay-bar').count()).toBe(2);
   expect(errors).toEqual([]);
 });
 
-test('during a partition one database is wanted, and two run', async () => {
+test('a dead machine and one that is cut off differ for the reader, and not for the manager', async () => {
   const { errors, figure } = await openEssay();
   const partition = figure('partition');
-  await partition.press('Cut node1 off');
-  await partition.stepUntil('One is wanted, and two run');
-  expect(await Promise.all(['wanted', 'recorded', 'real'].map(partition.title))).toEqual(['Wanted: 1', 'Recorded: 1', 'Real: 2']);
-  partition.confirm('a-partition', [{ always: [at((await partition.time()) + 0.1), '600s'], service: 'db', alive: 2 }]);
+  const views = [];
+  for (const fault of ['Pull the plug of node1', 'Cut the cable between manager and node1']) {
+    await partition.seek(BEGIN);
+    await partition.press(fault);
+    await partition.seek(BEGIN + 8);
+    views.push({ ...(await partition.view()), drawn: await partition.frame.locator('[data-record=node1]').innerHTML() });
+  }
+  expect(views.map(({ machines }) => machines[0]?.condition)).toEqual(['off', 'cut-off']);
+  expect(views[0]?.drawn).toBe(views[1]?.drawn);
+
+  await partition.stepUntil('2 containers run instead of 1');
+  await partition.seek(Infinity);
+  expect((await partition.view()).counts).toEqual({ desired: 1, recorded: 1, actual: 2 });
+  partition.confirm('a-partition', [{ always: [at(await partition.time()), '600s'], service: 'db', alive: 2 }]);
   await partition.press('Repair the network');
-  await partition.stepUntil('One runs again');
-  partition.confirm('a-partition', [{ at: at((await partition.time()) + 0.1), service: 'db', alive: 1 }]);
+  await partition.stepUntilDrawn('.message:has-text("stop db.1"):not(.is-lost)');
+  await partition.seek(Infinity);
+  expect((await partition.view()).counts.actual).toBe(1);
   expect(errors).toEqual([]);
 });
 
-test('the successor of a dead leader finishes its update', async () => {
+test('the successor of a dead leader is elected by votes, and finishes its update', { timeout: 60_000 }, async () => {
   const { errors, figure } = await openEssay();
   const failover = figure('failover');
-  const versions = async (): Promise<string> => (await failover.frame.locator('[data-row=real] .loop-tile small').allInnerTexts()).join().replaceAll('version ', '');
   await failover.press('Update to version 2');
-  await failover.stepUntil('Two of four are updated');
-  expect(await versions()).toBe('2,2,1,1');
+  await failover.stepUntil('Half of the containers');
   await failover.press('Pull the leader’s plug');
-  await failover.stepUntil('is elected');
+  await failover.stepUntilDrawn('.message.is-vote.is-travels');
+  await failover.stepUntil('has to finish it');
   const elected = await failover.time();
-  await failover.stepUntil('has finished an update');
-  expect(await versions()).toBe('2,2,2,2');
-  const [successor = ''] = (await failover.status()).split(' ');
-  expect(await failover.frame.locator('.essay-manager li').count()).toBe(4 + 6 + 6);
+  await failover.seek(Infinity);
+  const { managers, caption } = await failover.view();
+  const successor = managers.find(({ role }) => role === 'leader')?.name;
+  expect(caption).toBe(`All containers run version 2. manager1 began the update, and ${successor ?? ''} leads now.`);
+  expect(await failover.phases()).toHaveLength(3);
   failover.confirm('the-leader-dies', [
-    { at: at(elected + 0.1), cluster: { leader: successor } },
-    { at: at(elected + 0.1), service: 'web', update: 'updating' },
+    { at: at(elected + 1), cluster: { leader: successor } },
+    { at: at(elected + 1), service: 'web', update: 'updating' },
     { by: at((await failover.time()) + 10), service: 'web', update: 'completed' },
   ]);
   expect(errors).toEqual([]);
+});
+
+test('a drawing moves once it is in view, and the keyboard breaks it and goes back', async () => {
+  const { page, errors, figure } = await openEssay({ reducedMotion: 'no-preference' });
+  const heartbeat = figure('heartbeat');
+  expect(await heartbeat.time()).toBe(BEGIN);
+  await heartbeat.frame.scrollIntoViewIfNeeded();
+  await heartbeat.frame.locator('.messages .is-heartbeat').first().waitFor({ state: 'attached' });
+  await heartbeat.frame.getByRole('button', { name: 'One replica more' }).focus();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await expect.poll(() => page.locator(':focus').getAttribute('aria-label'), { timeout: 10_000 }).toBe('Switch on node1');
+  await heartbeat.frame.getByRole('slider', { name: 'Time' }).press('Home');
+  expect([await heartbeat.time(), (await heartbeat.view()).counts.actual]).toEqual([BEGIN, 3]);
+  expect(errors).toEqual([]);
+});
+
+test('the first screen of the playground leads to the essay', async () => {
+  const { page } = await openPage(browser, `${served.address}#&scenario=playground`, { viewport: { width: 390, height: 664 } });
+  await page.getByRole('link', { name: 'Read first: How a cluster repairs itself' }).click();
+  await page.locator('.essay h1').waitFor();
 });
 
 test('the clock runs by itself unless motion is reduced, and the keyboard is enough', async () => {
@@ -214,7 +181,7 @@ test('the clock runs by itself unless motion is reduced, and the keyboard is eno
 test('the text shows before the engine answers', async () => {
   const { page } = await openPage(browser, 'about:blank');
   await page.route('**/*', (route) => (route.request().method() === 'POST' ? undefined : route.continue()));
-  await page.goto(`${served.address}#&essay`);
+  await page.goto(served.address);
   await page.getByRole('heading', { name: 'Silent is not dead' }).waitFor();
   expect(await page.locator('.essay-loading').count()).toBe(FIGURES.length);
 });
@@ -230,6 +197,7 @@ test.for(SCREENS)('each figure fits into $viewport.width px, and axe-core finds 
   for (const one of FIGURES.map(figure)) {
     const buttons = one.frame.locator('.essay-actions > button');
     for (const button of [buttons.first(), buttons.last()]) await one.press(await button.innerText());
+    if (await one.frame.locator('.essay-player').count()) await one.seek(BEGIN + 15);
     expect((await one.frame.boundingBox())?.height).toBeLessThan(screen.viewport.height);
   }
   await page.evaluate(axe.source);

@@ -32,11 +32,14 @@ export function singleManagerCaption({ managers, machines, desired, recorded, ac
   return undefined;
 }
 
-/** The reader's latest command up to a time, and whether it has been answered by then. */
+/** What has become of the reader's latest command by a time. It is `none` also if its client has lost power. */
 export function lastRequest(run: Run, time: number): 'none' | 'waiting' | 'done' | 'failed' {
   const command = run.data.commands.findLast(({ at }) => at > 0 && at <= time);
   if (!command) return 'none';
-  if (command.took === undefined || time < command.at + command.took) return 'waiting';
+  const answered = command.at + (command.took ?? Infinity);
+  const hasDied = run.data.loops.hosts[command.on]?.some(([at, engine]) => engine === 'off' && command.at <= at && at <= Math.min(time, answered));
+  if (hasDied) return 'none';
+  if (time < answered) return 'waiting';
   return command.exit === 0 ? 'done' : 'failed';
 }
 

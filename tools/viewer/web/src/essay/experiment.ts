@@ -116,7 +116,10 @@ export class Experiment<Action> {
     this.actions.value = [...earlier, { ...action, at }];
     if (!(await this.simulate())) return;
     // With reduced motion, the first step is the action itself.
-    if (isStepwise.value && this.isDrawn) return this.seek(at + TOGETHER);
+    if (isStepwise.value && this.isDrawn) {
+      this.seek(at + TOGETHER);
+      return;
+    }
     if (!isStepwise.value) this.time.value = Math.max(this.time.value, at);
     this.proceed();
   }

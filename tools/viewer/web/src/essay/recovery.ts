@@ -1,6 +1,5 @@
 /** Where the time of a recovery went, as the engine has recorded it. */
 import type { Run } from '../run';
-import { BEGIN } from './experiment';
 import { cutSince, type Gap, recordingOf } from './recording';
 import { raftIn } from './swarmScene';
 
@@ -61,12 +60,34 @@ export function replicaRecovery(run: Run, time: number): Phase[] {
   return begun.sort((one, other) => start(one) - start(other)).at(-1) ?? [];
 }
 
-/** The phases of the latest period without a leader, up to a time. It ends when the new leader has heard from all machines. */
+/** When a manager began the last campaign before a time. */
+function campaignOf(run: Run, host: number, time: number): number {
+  const campaign = raftIn(run).stops.findLast(({ at, turns }) => at <= time && turns.some(({ state }) => state.host === host && state.role === 'candidate'));
+  return campaign?.at ?? time;
+}
+
+/** The times at which the managers lost their leader. One that is cut off goes on leading, but its successor no longer hears it. */
+function lossesOfLeader(run: Run): number[] {
+  const losses = [];
+  let before: number | null = null;
+  for (const [at, leader] of run.data.loops.leader) {
+    if (before !== null && leader === null) losses.push(at);
+    if (before !== null && leader !== null && leader !== before) {
+      const campaign = campaignOf(run, leader, at);
+      losses.push(campaign - (raftIn(run).timer(leader, campaign - 1)?.length ?? 0));
+    }
+    before = leader;
+  }
+  return losses;
+}
+
+/** The phases of the latest change of leader, up to a time. It ends when the new leader has heard from all machines. */
 export function leaderRecovery(run: Run, time: number): Phase[] {
   const { leader: steps, hosts } = run.data.loops;
-  const lost = steps.findLast(([at, leader], place) => at > BEGIN && at <= time && leader === null && steps[place - 1]?.[1] !== null)?.[0];
+  const lost = lossesOfLeader(run).findLast((at) => at <= time);
   if (lost === undefined) return [];
-  const elected = steps.find(([at, leader]) => at > lost && leader !== null)?.[0] ?? run.end;
+  const isElection = (leader: number | null, place: number): boolean => leader !== null && leader !== steps[place - 1]?.[1];
+  const elected = steps.find(([at, leader], place) => at > lost && isElection(leader, place))?.[0] ?? run.end;
   const campaigns = raftIn(run).stops.filter(({ at, turns }) => at >= lost && turns.some(({ state }) => state.role === 'candidate'));
   const campaign = Math.min(elected, campaigns[0]?.at ?? elected);
   const machines = hosts.filter((_, host) => !run.data.hosts[host]?.manager);

@@ -52,7 +52,7 @@ function scenario(swarm: Swarm, actions: Timed<SwarmAction>[]): object {
 
 export function swarmDesign(swarm: Swarm): SwarmDesign {
   const flights = perRun((run) => flightsOf(run, swarm.latency));
-  const lastChange = perRun((run) => changesIn(run).at(-1) ?? BEGIN);
+  const lastChange = perRun((run) => Math.max(...changesIn(run), ...run.data.commands.map(({ at, took = 0 }) => at + took)));
   // Raft has too many heartbeats and entries for a step each.
   const isWorthAStep = (flight: Flight): boolean => flight.label !== undefined || (flight.kind === 'heartbeat' && swarm.managers.length === 1);
   return {

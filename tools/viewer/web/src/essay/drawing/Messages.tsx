@@ -50,7 +50,9 @@ export function MessageView({ message, ends: [from, to], width }: { message: Mes
   const place = between(from, to, progress);
   // At a cut it drops to the side, and a machine without power throws it back.
   const drift = isLost ? Math.min(1, 6 * fading) : 0;
-  const dropped = progress < 1 ? { x: place.x - half - 14, y: place.y + (text ? 27 : 14) * Math.sign(from.y - to.y) } : between(from, to, 0.72);
+  // The button of a link is on its right, except where the link falls to the left.
+  const side = (to.x - from.x) * (to.y - from.y) < 0 ? 1 : -1;
+  const dropped = progress < 1 ? { x: place.x + side * (half + 14), y: place.y + (text ? 27 : 14) * Math.sign(from.y - to.y) } : between(from, to, 0.72);
   const { x, y } = between(place, dropped, drift);
   const inside = Math.min(Math.max(x, half + 1), width - half - 4);
   const size = state === 'arrived' ? 1 - fading / 2 : 1;
