@@ -8,6 +8,7 @@ import type { PageData } from './data';
 import { diagnosis } from './Diagnosis';
 import { accept, engine, follow, grammar, hasFiles, inWorker, isGone, isServed, loadLibrary, overHttp, PLAYGROUND, problem } from './engine';
 import { Essay } from './essay/Essay';
+import { EssayLink } from './essay/EssayLink';
 import { FileEditor } from './FileEditor';
 import { dataIn, Header, inflated, LinkNotice } from './Header';
 import { comparedAt, Comparison } from './kubernetes/Comparison';
@@ -65,6 +66,7 @@ function Playground() {
       <Header shown={shown} />
       <main>
         <LinkNotice />
+        <EssayLink />
         {beside ? (
           <p class="now">
             <Clock />
@@ -144,7 +146,7 @@ async function start(data: PageData): Promise<void> {
     diagnosis.value = data.first.diagnosis ?? '';
     const base = name === undefined ? { text, label } : { name };
     accept({ base, typed: [] }, data.first);
-    await Promise.all([loadLibrary(), followAddress(base)]);
+    await Promise.all([loadLibrary(), followAddress(base, data.first.essay)]);
     if (data.first.mission) openFile(data.first.mission.name, data.first.mission.text);
   } else {
     engine.value = inWorker();
