@@ -775,16 +775,12 @@ host-role = { $role }, term { $term }
 host-outside = not in a swarm
 host-listed = listed as { $seen }
 summary-data = Service { $verdict }.
-summary-down = { $name } was down for { $down }.
-summary-short = { $name } was short of replicas for { $short }.
-summary-short-and-down = { $name } was short of replicas for { $short }, and down for { $down }.
-summary-more = { $count ->
-    [one] { $count } more service was short of replicas for a while.
-   *[other] { $count } more services were short of replicas for a while.
-  }
-summary-still-waiting = { $name } still had no serving replica after { $waited }.
-summary-requests = { $share } of { $sent } requests were answered in time ({ $lost } failed, { $late } late).
-summary-latency-rose = The p{ $percentile } latency of { $name } rose from { $from } to { $to }.
+summary-availability = { $name } was available for { $share }.
+summary-incident = { $count ->
+    [one] The only incident: { $cost }.
+   *[other] The worst of { $count } incidents: { $cost }.
+    }
+summary-recovery = { $recovery }.
 
 ## The page: the headline
 
@@ -1320,6 +1316,30 @@ report-more-services = { $count ->
    *[other] --details lists the tasks of { $count } more services.
   }
 report-summary = Summary
+report-results = Results
+report-failures = Failed expectations
+report-comparison = Compared with Kubernetes
+report-services = Services
+report-incidents = Incidents and recoveries
+report-charts = Charts
+report-worst-runs = Worst runs
+report-assumptions = Assumptions
+report-simulated = These figures come from a simulation. Times that the scenario does not state, such as those to pull an image or to start a container, are the simulator's defaults.
+report-longest-healing = longest time to heal
+report-open-player = Replay the run
+report-replay = Replay
+report-further-incidents = { $count ->
+    [one] 1 more incident
+   *[other] { $count } more incidents
+    }
+report-further-recoveries = { $count ->
+    [one] 1 more recovery
+   *[other] { $count } more recoveries
+    }
+column-result = result
+column-expectation = expectation
+column-observed = observed
+column-recovery = recovery
 overview-of-requests = { $share } of requests
 overview-of-time = { $share } of time
 overview-never-created = never created
@@ -2555,6 +2575,7 @@ seen-no-data-yet = none yet
 ## What a run has not tested
 
 untested-section = Not tested
+untested-none = No input was found to be without effect, and no expectation to have passed without evidence.
 untested-count = { $count ->
     [one] 1 item was not tested
    *[other] { $count } items were not tested
@@ -2886,6 +2907,7 @@ page-welcome-begin = Show the course
 page-story = What happened
 page-now = now
 page-incidents = Incidents, the worst first: { $count }
+page-report = Report
 page-summary = Whole run (to { $end }): { $summary }
 page-story-only = The story
 page-every-detail = Every detail

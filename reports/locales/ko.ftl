@@ -412,13 +412,9 @@ host-role = { $role }, 임기 { $term }
 host-outside = 스웜에 속하지 않음
 host-listed = 목록에는 { $seen }
 summary-data = { $verdict }.
-summary-down = { $name } 서비스가 { $down } 동안 중단되었습니다.
-summary-short = { $name } 서비스의 태스크가 { $short } 동안 부족했습니다.
-summary-short-and-down = { $name } 서비스의 태스크가 { $short } 동안 부족했고, { $down } 동안은 하나도 없었습니다.
-summary-more = 그 밖의 서비스 { $count }개도 한동안 태스크가 부족했습니다.
-summary-still-waiting = { $name } 서비스는 { $waited } 동안 기다려도 요청을 처리할 태스크가 없었습니다.
-summary-requests = 요청 { $sent }건 중 { $share }가 제때 응답을 받았습니다(실패 { $lost }건, 지연 { $late }건).
-summary-latency-rose = { $name }의 p{ $percentile } 응답 시간이 { $from }에서 { $to }까지 늘었습니다.
+summary-availability = { $name } 서비스의 가용성은 { $share }입니다.
+summary-incident = 장애 { $count }건 중 가장 심한 것: { $cost }.
+summary-recovery = { $recovery }.
 
 ## The page: the headline
 
@@ -810,6 +806,24 @@ report-drain = { $node } 드레인
 report-fault-at = { $fault }({ $at })
 report-more-services = 나머지 서비스 { $count }개의 태스크는 --details 옵션으로 볼 수 있습니다.
 report-summary = 요약
+report-results = 결과
+report-failures = 충족되지 않은 기대 조건
+report-comparison = Kubernetes와 비교
+report-services = 서비스
+report-incidents = 장애와 복구
+report-charts = 차트
+report-worst-runs = 가장 나쁜 실행
+report-assumptions = 가정
+report-simulated = 이 수치는 시뮬레이션 결과입니다. 이미지를 받거나 컨테이너를 시작하는 시간처럼 시나리오에 없는 시간은 시뮬레이터의 기본값입니다.
+report-longest-healing = 가장 긴 복구 시간
+report-open-player = 실행 재생
+report-replay = 재생
+report-further-incidents = 그 밖의 장애 { $count }건
+report-further-recoveries = 그 밖의 복구 { $count }건
+column-result = 결과
+column-expectation = 기대 조건
+column-observed = 관측값
+column-recovery = 복구
 overview-of-requests = 요청의 { $share }
 overview-of-time = 시간의 { $share }
 overview-never-created = 생성되지 않음
@@ -1787,6 +1801,7 @@ seen-no-data-yet = 아직 없음
 ## What a run has not tested
 
 untested-section = 테스트되지 않은 항목
+untested-none = 효과가 없었던 입력이나 근거 없이 통과한 기대 조건은 발견되지 않았습니다.
 untested-count = 테스트되지 않은 항목 { $count }개
 untested-more = 외 { $count }개: 전체 목록은 `run --details` 참고
 untested-did-you-mean = 의도한 이름이 `{ $similar }`인지 확인하세요.
@@ -2102,6 +2117,7 @@ page-welcome-begin = 학습 과정 보기
 page-story = 일어난 일
 page-now = 지금
 page-incidents = 장애 { $count }건 (심한 순서)
+page-report = 보고서
 page-summary = 실행 전체({ $end }까지) 기준: { $summary }
 page-story-only = 요약
 page-every-detail = 자세히

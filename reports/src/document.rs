@@ -2,6 +2,7 @@
 //! place that escapes for its medium. The formats know nothing of the commands.
 pub mod html;
 pub mod markdown;
+pub(crate) mod report;
 pub mod terminal;
 
 use serde_json::Value;
@@ -43,6 +44,7 @@ pub struct Document {
 }
 
 /// A part of a document.
+#[derive(Clone, Debug, PartialEq)]
 pub enum Block {
     /// A title on a line of its own.
     Heading(String),
@@ -132,6 +134,7 @@ impl Block {
 }
 
 /// A part of a line.
+#[derive(Clone, Debug, PartialEq)]
 pub enum Span {
     /// Words without emphasis.
     Words(String),
@@ -148,7 +151,7 @@ pub fn words(line: &[Span]) -> String {
 }
 
 /// The language of a block of code.
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Language {
     /// Output of a program.
     Text,
@@ -161,6 +164,7 @@ pub enum Language {
 }
 
 /// A row of a table of changes.
+#[derive(Clone, Debug, PartialEq)]
 pub struct Change {
     /// `+`, `~` or `-`, with its tone.
     pub sign: (Tone, char),
@@ -173,6 +177,7 @@ pub struct Change {
 }
 
 /// Something that the reader should know.
+#[derive(Clone, Debug, PartialEq)]
 pub struct Entry {
     /// Its severity.
     pub level: Level,
@@ -191,6 +196,7 @@ pub struct Entry {
 }
 
 /// What code scanning needs to follow an entry from commit to commit.
+#[derive(Clone, Debug, PartialEq)]
 pub struct Alert {
     /// The code of its kind.
     pub rule: &'static str,
@@ -207,6 +213,7 @@ pub struct Alert {
 }
 
 /// Characters in one line of a file.
+#[derive(Clone, Debug, PartialEq)]
 pub struct Region {
     /// The name of the file, as the user wrote it.
     pub file: String,

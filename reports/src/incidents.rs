@@ -26,12 +26,13 @@ use crate::blame::{
     checked_harms,
 };
 use crate::data::{self, DataTrouble};
+use crate::document::report::RecoveryEntry;
 use crate::fault_groups::FaultIndex;
 use crate::locale::Locale;
 use crate::losses::{Losses, Remedy, UsersLoss};
 use crate::obstacles::ObstacleWords;
 use crate::periodic::periodic_services;
-use crate::setbacks::Setback;
+use crate::setbacks::{Setback, is_needless};
 use crate::{Run, say};
 
 /// All the harm that has one trigger, and no quiet gap.
@@ -54,6 +55,8 @@ pub(crate) struct Incident {
     /// What has kept Swarm from recovering.
     pub(crate) obstruction: Obstruction,
     pub(crate) advice: Option<Repair>,
+    /// Where the time went in which its services lacked replicas, the most important first.
+    recoveries: Vec<RecoveryEntry>,
     /// True if it happens without any fault or later change, and no program is to blame.
     is_only_setup: bool,
     /// The services of `sources`.
@@ -220,7 +223,12 @@ impl Incident {
         adviser: &Adviser<'_>,
     ) -> Self {
         let is_overload = episode.is_overload();
+        let recoveries = episode.setbacks.iter().filter_map(Setback::recovery);
+        let recoveries = recoveries.filter(|recovery| {
+            !recovery.breakdown.parts.is_empty() && !is_needless(recovery, words.recording)
+        });
         Incident {
+            recoveries: recoveries.map(|recovery| words.recovery_entry(recovery, false)).collect(),
             obstruction: Obstruction::of(&episode, troubles, adviser.run, words),
             advice: adviser.repair(&episode.parts, &episode.cost, &episode.setbacks),
             because: wording::because(trigger, &episode.parts),

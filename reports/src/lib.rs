@@ -110,6 +110,10 @@ pub mod internal {
     pub use crate::charts::{ErrorBudget, HARM_CHART, harm_chart};
     pub use crate::constraint_sets::{ConstraintSets, Mismatch};
     pub use crate::data::fates_of_data;
+    pub use crate::document::report::{
+        Check, Figure, IncidentEntry, Part, RecoveryEntry, Report, Section, Topic, Verdict, is_report_page,
+        sections_text,
+    };
     pub use crate::fault_groups::no_effect;
     pub use crate::impact::Impact;
     pub use crate::latency_sources::has_latency_history;
@@ -131,7 +135,7 @@ pub mod internal {
     pub use crate::setbacks::{Setback, SetbackKind, lacks_nodes, token_expiry};
     pub use crate::sites::availability::{SiteCost, SiteImpact, SiteMeter, SiteObstacle};
     pub use crate::sites::{Need, SITES_MAX, Site, SiteList, is_scratch, key_in_stack, must_last};
-    pub use crate::summary::{report_beginning, report_end};
+    pub use crate::summary::{report_beginning, report_end, report_for_page};
     pub use crate::tables::{
         DataTable, TABLES_JSON_HEADER, data_tables, impact_rows_json, series_width, write_tables_json,
     };
@@ -139,7 +143,8 @@ pub mod internal {
     pub use crate::time::{rounded_span, time_as_written};
     pub use crate::traffic::traffic_json;
     pub use crate::untested::{
-        UNTESTED_MAX, Untested, UntestedKind, UntestedList, untested_lines, untested_section,
+        UNTESTED_MAX, Untested, UntestedKind, UntestedList, nothing_untested, untested_lines,
+        untested_section, untested_topic,
     };
     pub use crate::why::{Problem, ProblemKind};
 }

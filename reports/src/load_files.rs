@@ -5,9 +5,10 @@ use sim_core::internal::{RATE_UNIT, decimal};
 use sim_core::kernel::SimDuration;
 use sim_core::model::setup::{Extensions, UserData};
 
+use crate::document::report::Part;
 use crate::locale::Locale;
 use crate::say;
-use crate::text::{Text, Tone, on_one_line};
+use crate::text::on_one_line;
 
 /// How a load file was read.
 #[derive(Debug, PartialEq)]
@@ -49,15 +50,16 @@ pub enum LoadUnit {
     Assumed,
 }
 
-/// Appends what was read from each load file.
-pub(crate) fn append_load_files(text: &mut Text, extensions: &Extensions, locale: Locale) {
+/// What was read from each load file.
+pub(crate) fn load_file_parts(extensions: &Extensions, locale: Locale) -> Vec<Part> {
+    let line = |sentence: String| Part::faint(on_one_line(&sentence));
+    let mut parts = Vec::new();
     for load in loads(extensions) {
-        text.line(Tone::Faint, on_one_line(&load.curve_sentence(locale)));
-        text.line(Tone::Faint, format!("  {}", on_one_line(&load.columns_sentence(locale))));
-        if let Some(sentence) = load.start_sentence(locale) {
-            text.line(Tone::Faint, format!("  {}", on_one_line(&sentence)));
-        }
+        let mut details = vec![line(load.columns_sentence(locale))];
+        details.extend(load.start_sentence(locale).map(line));
+        parts.extend([line(load.curve_sentence(locale)), Part::Nested(details)]);
     }
+    parts
 }
 
 fn loads(extensions: &Extensions) -> &[Arc<LoadSummary>] {

@@ -17,13 +17,14 @@ pub use self::incident::IncidentReport;
 pub(crate) use self::pace::fast_forward_sentences;
 pub use self::pace::hindrance_sentences;
 pub use self::quorum::Leadership;
+use crate::document::report::{IncidentEntry, Part, Section, Topic};
 use crate::incidents::{Incident, incidents};
 use crate::locale::Locale;
-use crate::overview::{Jobs, ServiceRow, latency_cells};
+use crate::overview::{Jobs, ServiceRow, key_figures, latency_cells};
 use crate::periodic::periodic_services;
 use crate::sites::SiteList;
 use crate::table::Table;
-use crate::text::{ReportStyle, Text, Tone, on_one_line};
+use crate::text::{ReportStyle, Tone, on_one_line};
 use crate::time::as_argument;
 use crate::{Run, say};
 
@@ -43,8 +44,8 @@ struct Total {
     loses_data: bool,
 }
 
-/// The sections about services, managers, causes and incidents.
-pub(crate) fn long_run_text(run: &Run<'_>, style: ReportStyle) -> Text {
+/// The sections about sites, services, managers, causes and incidents.
+pub(crate) fn long_run_sections(run: &Run<'_>, style: ReportStyle) -> Vec<Section> {
     let locale = style.locale;
     let mut incidents = incidents(run, &[], locale);
     let has_sites = SiteList::of(run.view.setup()).is_some_and(|list| !list.sites.is_empty());
@@ -56,40 +57,67 @@ pub(crate) fn long_run_text(run: &Run<'_>, style: ReportStyle) -> Text {
         sites::rank_by_cost_to_sites(&mut incidents, run);
         notes.insert(0, say!(locale, "site-services-alone"));
     }
-    let mut text = sites::sites_text(run, style);
-    let length = locale.rounded_span(run.recording.ended.since(SimTime::ZERO));
-    text.section(&say!(locale, "long-availability", length, faults = fault_count(run.recording)));
-    if !services.is_empty() {
-        text.append(services_table(&services, style).to_text());
-        text.end_line();
-    }
-    for sentence in Leadership::of(run.recording).sentences(locale).iter().chain(&notes) {
-        text.line(Tone::Plain, format!("  {}", on_one_line(sentence)));
-    }
-    for warning in warnings(run.recording, locale) {
-        text.line(Tone::Bad, format!("  {}", on_one_line(&warning)));
-    }
+    // The figures of a single service would hide what its site needs.
+    let (mut figures, of_sites) = sites::figures_and_section(run, style);
+    figures.extend(key_figures(if has_sites { &[] } else { &services }, incidents.len(), locale));
+    let mut sections = vec![Section::new(Topic::Figures, vec![Part::Figures(figures)])];
+    sections.extend(of_sites);
+    sections.push(availability_section(run, &services, &notes, style));
     if incidents.is_empty() {
-        text.line(Tone::Plain, format!("  {}", say!(locale, "long-no-incident")));
+        sections
+            .push(Section::continued(Topic::Incidents, vec![Part::plain(say!(locale, "long-no-incident"))]));
     } else {
         // Sites have their own lists of obstacles.
         if !has_sites || style.details {
-            text.section(&say!(locale, "long-causes"));
-            text.append(obstacles_table(&incidents, style).to_text());
+            let table = Part::Table(obstacles_table(&incidents, style));
+            sections.push(Section::titled(Topic::Incidents, say!(locale, "long-causes"), vec![table]));
         }
-        text.section(&say!(locale, "long-worst", count = incidents.len()));
-        text.append(incidents_table(&incidents, style).to_text());
-        text.line(
-            Tone::Faint,
-            format!("  {}", say!(locale, "long-open", at = as_argument(incidents[0].period.start))),
-        );
-        if has_sites {
-            text.line(Tone::Faint, format!("  {}", say!(locale, "long-open-stack")));
-        }
+        sections.push(incidents_section(&incidents, has_sites, style));
     }
-    text.end_line();
-    text.line(Tone::Faint, say!(locale, "long-one-sample"));
-    text
+    sections
+        .push(Section::new(Topic::Caveats, vec![Part::Gap, Part::faint(say!(locale, "long-one-sample"))]));
+    sections
+}
+
+/// The table of services, and the sentences about the managers.
+fn availability_section(
+    run: &Run<'_>,
+    services: &[ServiceRow],
+    notes: &[String],
+    style: ReportStyle,
+) -> Section {
+    let locale = style.locale;
+    let mut parts = Vec::new();
+    if !services.is_empty() {
+        parts.extend([Part::Table(services_table(services, style)), Part::Gap]);
+    }
+    for sentence in Leadership::of(run.recording).sentences(locale).iter().chain(notes) {
+        parts.push(Part::plain(on_one_line(sentence)));
+    }
+    for warning in warnings(run.recording, locale) {
+        parts.push(Part::Line(Tone::Bad, on_one_line(&warning)));
+    }
+    let length = locale.rounded_span(run.recording.ended.since(SimTime::ZERO));
+    let title = say!(locale, "long-availability", length, faults = fault_count(run.recording));
+    Section::titled(Topic::Services, title, parts)
+}
+
+/// The worst of at least one incident, and how to ask for their stories.
+fn incidents_section(incidents: &[Incident], has_sites: bool, style: ReportStyle) -> Section {
+    let locale = style.locale;
+    let major = worst(incidents, INCIDENTS_MAX);
+    let mut entries = Vec::new();
+    for incident in worst(incidents, style.limit(INCIDENTS_MAX)) {
+        let is_major = major.iter().any(|other| std::ptr::eq(*other, incident));
+        let began = locale.day_and_minute(incident.period.start);
+        entries.push(IncidentEntry { began, ..incident.entry(is_major, locale) });
+    }
+    let hidden = incidents.len() - entries.len();
+    let mut parts = vec![Part::IncidentTable(entries)];
+    parts.extend((hidden > 0).then(|| Part::plain(say!(locale, "long-more", count = hidden))));
+    parts.push(Part::faint(say!(locale, "long-open", at = as_argument(incidents[0].period.start))));
+    parts.extend(has_sites.then(|| Part::faint(say!(locale, "long-open-stack"))));
+    Section::titled(Topic::Incidents, say!(locale, "long-worst", count = incidents.len()), parts)
 }
 
 /// The figures that only the report of a long run has.
@@ -112,7 +140,7 @@ pub(crate) fn long_run_json(run: &Run<'_>, incidents: &[Incident]) -> Value {
 }
 
 /// Counts the usual pauses of the services that are meant to exit and restart as uptime, and returns a sentence for each.
-fn excuse_pauses(services: &mut [ServiceRow], run: &Run<'_>, locale: Locale) -> Vec<String> {
+pub(crate) fn excuse_pauses(services: &mut [ServiceRow], run: &Run<'_>, locale: Locale) -> Vec<String> {
     let (periodic, mut sentences) = (periodic_services(run.recording, run.view), Vec::new());
     for ServiceRow { impact, .. } in services.iter_mut() {
         let Some(schedule) = periodic.get(&impact.name) else { continue };
@@ -207,23 +235,6 @@ fn obstacles_table(incidents: &[Incident], style: ReportStyle) -> Table {
         table.row(cells.into_iter().chain(has_requests.then(|| total.requests.to_string())));
     }
     add_rest(&mut table, causes.len() - shown, locale);
-    table
-}
-
-fn incidents_table(incidents: &[Incident], style: ReportStyle) -> Table {
-    let locale = style.locale;
-    let header = ["column-began", "column-likely-cause", "column-cost"].map(|key| say!(locale, key));
-    let mut table = Table::with_header(header).indent(2);
-    let shown = worst(incidents, style.limit(INCIDENTS_MAX));
-    for incident in &shown {
-        let cells = [
-            locale.day_and_minute(incident.period.start),
-            incident.cause.clone(),
-            incident.cost_text(locale),
-        ];
-        table.row(cells.map(|cell| on_one_line(&cell)));
-    }
-    add_rest(&mut table, incidents.len() - shown.len(), locale);
     table
 }
 

@@ -9,6 +9,7 @@ use sim_core::internal::obstacles::{
 use sim_core::kernel::SimDuration;
 use sim_core::{Recording, Store};
 
+use crate::document::report::RecoveryEntry;
 use crate::locale::Locale;
 use crate::say;
 use crate::setbacks::stuck_at;
@@ -31,12 +32,17 @@ impl ObstacleWords<'_> {
     /// `web healed in 15.9 s: 10.5 s until the loss was noticed, 5.0 s restart delay, 0.4 s start`. `is_dated` adds when it began.
     #[must_use]
     pub fn recovery(&self, recovery: &Recovery, is_dated: bool) -> String {
-        let locale = self.locale;
-        format!(
-            "{}: {}",
-            recovery_heading(recovery, self.recording, is_dated, locale),
-            breakdown_text(&recovery.breakdown, locale)
-        )
+        self.recovery_entry(recovery, is_dated).sentence()
+    }
+
+    /// A recovery with its breakdown, for a report.
+    pub(crate) fn recovery_entry(&self, recovery: &Recovery, is_dated: bool) -> RecoveryEntry {
+        RecoveryEntry {
+            service: recovery.service.clone(),
+            period: recovery.period.clone(),
+            heading: recovery_heading(recovery, self.recording, is_dated, self.locale),
+            breakdown: worded_parts(&recovery.breakdown, self.locale),
+        }
     }
 
     /// How an update has ended, as a clause: `the update of web was paused`.
@@ -129,19 +135,24 @@ pub fn obstacle_label(kind: ObstacleKind, locale: Locale) -> String {
 /// `10.5 s until the loss was noticed, 5.0 s restart delay, 0.4 s start`
 #[must_use]
 pub fn breakdown_text(breakdown: &Breakdown, locale: Locale) -> String {
+    let parts: Vec<String> = worded_parts(breakdown, locale).into_iter().map(|(_, words)| words).collect();
+    parts.join(", ")
+}
+
+/// The time and the words of each part that is long enough to be named.
+fn worded_parts(breakdown: &Breakdown, locale: Locale) -> Vec<(SimDuration, String)> {
     if let [ObstacleTime { kind: ObstacleKind::Undetected, time, .. }] = breakdown.parts[..] {
-        return say!(locale, "obstacle-never-noticed", time = tenths(time, locale));
+        return vec![(time, say!(locale, "obstacle-never-noticed", time = tenths(time, locale)))];
     }
     let mut parts = Vec::new();
     for part in shown_parts(breakdown) {
         let text =
             say!(locale, &format!("obstacle-{}.time", part.kind.name()), time = tenths(part.time, locale));
-        parts.push(
-            filter_name(part)
-                .map_or_else(|| text.clone(), |filter| say!(locale, "obstacle-filter", text, filter)),
-        );
+        let words = filter_name(part)
+            .map_or_else(|| text.clone(), |filter| say!(locale, "obstacle-filter", text, filter));
+        parts.push((part.time, words));
     }
-    parts.join(", ")
+    parts
 }
 
 /// `5.0 s`, or from an hour on `2 h 3 min`.

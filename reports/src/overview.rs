@@ -2,6 +2,7 @@
 //!
 //! It fits one screen. Services and incidents come worst first, and those without room are counted.
 mod connections;
+mod figures;
 mod jobs;
 mod leader;
 pub(crate) mod recoveries;
@@ -14,16 +15,18 @@ pub(crate) mod workload;
 use serde_json::{Value, json};
 
 use self::connections::Connections;
+pub(crate) use self::figures::key_figures;
 pub(crate) use self::jobs::Jobs;
 use self::leader::Leaderless;
 pub(crate) use self::leader::TIME_TO_LEAD;
 use self::reservations::Reservations;
 pub(crate) use self::services::{ServiceRow, latency_cells};
 use self::timeline::Timelines;
+use crate::document::report::{Part, RecoveryEntry, Section, Topic, sections_text};
 use crate::incidents::{Incident, incidents};
 use crate::locale::Locale;
 use crate::losses::Remedy;
-use crate::text::{ReportStyle, Screen, Text, Tone, on_one_line};
+use crate::text::{ReportStyle, Screen, Text, on_one_line};
 use crate::{Run, say};
 
 /// The most that is shown without `--details`, however tall the terminal is.
@@ -40,14 +43,19 @@ struct Overview {
     timelines: Option<Timelines>,
     incidents: Vec<Incident>,
     /// Where the time of each recovery went, the longest first.
-    recoveries: Vec<String>,
+    recoveries: Vec<RecoveryEntry>,
     /// The warnings, and the lines about the leader, jobs, reservations and connections.
     notes: Vec<String>,
     locale: Locale,
 }
 
-/// The section, short enough to share a screen with `ending`. Empty if there is nothing to tell.
-pub(crate) fn overview_text(run: &Run<'_>, remedies: &[Remedy], ending: &Text, style: ReportStyle) -> Text {
+/// The summary, short enough to share a screen with `ending`. Empty if there is nothing to tell.
+pub(crate) fn overview_sections(
+    run: &Run<'_>,
+    remedies: &[Remedy],
+    ending: &Text,
+    style: ReportStyle,
+) -> Vec<Section> {
     let incidents = incidents(run, remedies, style.locale);
     let mut services = ServiceRow::all(run, &incidents);
     services.retain(ServiceRow::is_worth_a_row);
@@ -59,7 +67,7 @@ pub(crate) fn overview_text(run: &Run<'_>, remedies: &[Remedy], ending: &Text, s
         services,
         notes: notes(run, &incidents, style),
         incidents,
-        recoveries: recoveries::lines(run, style),
+        recoveries: recoveries::entries(run, style),
         locale: style.locale,
     };
     let mut incident_count = overview.incidents.len().min(style.limit(INCIDENTS_MAX));
@@ -67,12 +75,13 @@ pub(crate) fn overview_text(run: &Run<'_>, remedies: &[Remedy], ending: &Text, s
     // The empty line above the heading may scroll away, which leaves a row for the prompt.
     let Screen { columns, rows } = style.screen.unwrap_or(WITHOUT_TERMINAL);
     let room = style.limit(rows.saturating_sub(ending.height(columns)));
+    let fits = |sections: &[Section]| sections_text(sections, style.locale).height(columns) <= room;
     loop {
-        let text = overview.text([service_count, incident_count, recovery_count], false);
-        if text.height(columns) <= room || service_count.max(incident_count).max(recovery_count) <= 1 {
-            let spacious =
-                overview.text([service_count, incident_count, recovery_count], style.screen.is_some());
-            return if spacious.height(columns) <= room { spacious } else { text };
+        let counts = [service_count, incident_count, recovery_count];
+        let dense = overview.sections(counts, false);
+        if fits(&dense) || service_count.max(incident_count).max(recovery_count) <= 1 {
+            let spacious = overview.sections(counts, style.screen.is_some());
+            return if fits(&spacious) { spacious } else { dense };
         }
         let can_spare_service = service_count > 1 && !overview.services[service_count - 1].is_affected();
         if recovery_count > 1 && !can_spare_service {
@@ -115,50 +124,76 @@ fn notes(run: &Run<'_>, incidents: &[Incident], style: ReportStyle) -> Vec<Strin
 }
 
 impl Overview {
-    /// The section with so many services, incidents and recoveries. If it `is_spacious`, empty lines set the timelines apart.
-    fn text(&self, [service_count, incident_count, recovery_count]: [usize; 3], is_spacious: bool) -> Text {
-        let locale = self.locale;
-        let mut text = Text::new();
+    /// The summary with so many services, incidents and recoveries. If it `is_spacious`, empty lines set the timelines apart.
+    fn sections(
+        &self,
+        [service_count, incident_count, recovery_count]: [usize; 3],
+        is_spacious: bool,
+    ) -> Vec<Section> {
         if self.services.is_empty() && self.incidents.is_empty() && self.notes.is_empty() {
-            return text;
+            return Vec::new();
         }
-        text.section(&say!(locale, "report-summary"));
-        let (shown, others) = self.services.split_at(service_count);
+        // A page names the topics instead.
+        let mut title = Text::new();
+        title.section(&say!(self.locale, "report-summary"));
+        let mut services = vec![Part::TerminalOnly(title)];
+        services.extend(self.service_parts(service_count));
+        if let Some(timelines) = self.timelines.as_ref().filter(|_| service_count > 0) {
+            let is_followed = incident_count + recovery_count + self.notes.len() > 0;
+            let mut text = Text::new();
+            timelines.write(service_count, self.locale, &mut text);
+            services.extend(is_spacious.then_some(Part::Gap));
+            services.push(Part::TerminalOnly(text));
+            services.extend((is_spacious && is_followed).then_some(Part::Gap));
+        }
+        let figures = key_figures(&self.services, self.incidents.len(), self.locale);
+        let notes = self.notes.iter().map(|note| Part::plain(on_one_line(note)));
+        vec![
+            Section::new(Topic::Figures, vec![Part::Figures(figures)]),
+            Section::continued(Topic::Services, services),
+            Section::continued(Topic::Incidents, self.incident_parts(incident_count)),
+            Section::continued(Topic::Incidents, self.recovery_parts(recovery_count)),
+            Section::continued(Topic::Services, notes.collect()),
+        ]
+    }
+
+    fn service_parts(&self, count: usize) -> Vec<Part> {
+        let (shown, others) = self.services.split_at(count);
+        let mut parts = Vec::new();
         if !shown.is_empty() {
-            text.append(services::table(shown, locale).to_text());
+            parts.push(Part::Table(services::table(shown, self.locale)));
         }
         if !others.is_empty() {
             let affected = others.iter().filter(|service| service.is_affected()).count();
-            let line = say!(locale, "overview-more-services", count = others.len(), affected);
-            text.line(Tone::Faint, format!("  {line}"));
+            parts.push(Part::faint(say!(
+                self.locale,
+                "overview-more-services",
+                count = others.len(),
+                affected
+            )));
         }
-        if let Some(timelines) = self.timelines.as_ref().filter(|_| !shown.is_empty()) {
-            if is_spacious {
-                text.end_line();
-            }
-            timelines.write(service_count, locale, &mut text);
-            if is_spacious && incident_count + recovery_count + self.notes.len() > 0 {
-                text.end_line();
-            }
+        parts
+    }
+
+    fn incident_parts(&self, count: usize) -> Vec<Part> {
+        let (shown, others) = self.incidents.split_at(count);
+        let mut entries = Vec::new();
+        for (rank, incident) in shown.iter().enumerate() {
+            entries.push(incident.entry(rank < INCIDENTS_MAX, self.locale));
         }
-        for incident in &self.incidents[..incident_count] {
-            incident.write(locale, &mut text);
+        let mut parts = vec![Part::Incidents(entries)];
+        if !others.is_empty() {
+            parts.push(Part::faint(say!(self.locale, "overview-more-incidents", count = others.len())));
         }
-        if incident_count < self.incidents.len() {
-            let line = say!(locale, "overview-more-incidents", count = self.incidents.len() - incident_count);
-            text.line(Tone::Faint, format!("  {line}"));
+        parts
+    }
+
+    fn recovery_parts(&self, count: usize) -> Vec<Part> {
+        let (shown, others) = self.recoveries.split_at(count);
+        let mut parts = vec![Part::Recoveries(shown.to_vec())];
+        if !others.is_empty() {
+            parts.push(Part::faint(say!(self.locale, "overview-more-recoveries", count = others.len())));
         }
-        for line in &self.recoveries[..recovery_count] {
-            text.line(Tone::Plain, format!("  {}", on_one_line(line)));
-        }
-        if recovery_count < self.recoveries.len() {
-            let line =
-                say!(locale, "overview-more-recoveries", count = self.recoveries.len() - recovery_count);
-            text.line(Tone::Faint, format!("  {line}"));
-        }
-        for note in &self.notes {
-            text.line(Tone::Plain, format!("  {}", on_one_line(note)));
-        }
-        text
+        parts
     }
 }

@@ -20,7 +20,6 @@ mod rows;
 mod spent;
 mod standalone;
 mod steps;
-mod summary;
 mod swarm;
 mod tasks;
 mod terminal;
@@ -84,6 +83,7 @@ pub fn page_data(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale: Lo
     let indices = Indices::of(run);
     let facts = FactTable::of(run, &indices, locale);
     let latencies = SourceLatency::all(run);
+    let incidents = incidents(run, remedies, locale);
     let scenario = run.scenario;
     let about = json!({
         "name": scenario.name, "about": scenario.about, "file": scenario.file, "seed": scenario.seed,
@@ -104,7 +104,7 @@ pub fn page_data(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale: Lo
         "services": replay.services(),
         "tasks": replay.tasks(&indices),
         "outline": outline::outline(run, &indices),
-        "summary": replay.summary(&latencies),
+        "summary": replay.summary(&incidents),
         "headlines": replay.headlines(),
         "facts": facts.facts,
         "phrases": facts.phrases,
@@ -126,7 +126,7 @@ pub fn page_data(run: &Run<'_>, view: &PageView, remedies: &[Remedy], locale: Lo
             let sentence = format!("{}: {}", incident.cause, incident.cost_text(locale));
             json!([micros(incident.period.start), micros(incident.period.end), sentence])
         };
-        data = data.with("incidents", incidents(run, remedies, locale).iter().map(row).collect::<Value>());
+        data = data.with("incidents", incidents.iter().map(row).collect::<Value>());
     }
     data
 }

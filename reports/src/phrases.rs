@@ -2,8 +2,9 @@
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
 
+use crate::document::report::sections_text;
 use crate::locale::Locale;
-use crate::text::is_unit;
+pub use crate::text::{shortened, wrap};
 use crate::untested::{UNTESTED_MAX, UntestedList, untested_section};
 pub use crate::words::typed;
 use crate::{ExpectationStatus, Run, Text, expectation_lines, summary};
@@ -49,41 +50,6 @@ pub fn ending(run: &Run<'_>, caveat: Text) -> Text {
         text.append(caveat);
     }
     text.plain("Swarm: ");
-    summary::verdict(run, &mut text, Locale::ENGLISH);
+    text.append(sections_text(&summary::verdict_sections(run, Locale::ENGLISH), Locale::ENGLISH));
     text
-}
-
-/// The beginning of a text that is too long for a title or a cell.
-#[must_use]
-pub fn shortened(text: &str) -> String {
-    const CHARACTERS_MAX: usize = 300;
-    text.char_indices()
-        .nth(CHARACTERS_MAX)
-        .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
-}
-
-/// Wraps a text. A longer word has a line of its own, and a number keeps its unit.
-#[must_use]
-pub fn wrap(text: &str, width: usize) -> Vec<String> {
-    let mut words: Vec<String> = Vec::new();
-    for word in text.split_whitespace() {
-        match words.last_mut() {
-            Some(last) if is_unit(word) && last.ends_with(|c: char| c.is_ascii_digit()) => {
-                last.push(' ');
-                last.push_str(word);
-            }
-            _ => words.push(word.to_owned()),
-        }
-    }
-    let mut lines: Vec<String> = Vec::new();
-    for word in words {
-        match lines.last_mut() {
-            Some(line) if line.chars().count() + 1 + word.chars().count() <= width => {
-                line.push(' ');
-                line.push_str(&word);
-            }
-            _ => lines.push(word),
-        }
-    }
-    lines
 }

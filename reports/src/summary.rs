@@ -1,35 +1,37 @@
 //! The report of a run as text: its story, final tables, metrics, expectations, summary and hashes.
 mod metrics;
 mod tables;
+mod verdict;
 
-use sim_core::Recording;
-use sim_core::kernel::{SimTime, SortedSet};
-use sim_core::model::FactRecord;
+use sim_core::internal::measure::Ratio;
+use sim_core::kernel::SortedSet;
 use sim_core::model::setup::{Setup, SwarmPart};
 
 pub use self::metrics::metrics_table;
 use self::tables::{TABLE_LINES_MAX, final_tables};
+pub(crate) use self::verdict::verdict_sections;
+use self::verdict::{checks, violations};
+use crate::document::report::{Part, Report, Section, Topic, sections_text};
 use crate::harms::append_harms;
-use crate::json::hash;
-use crate::load_files::append_load_files;
+use crate::incidents::Incident;
+use crate::load_files::load_file_parts;
 use crate::locale::Locale;
-use crate::long_run::{fast_forward_sentences, long_run_text};
+use crate::long_run::{excuse_pauses, fast_forward_sentences, long_run_sections};
 use crate::losses::{Remedy, abridged_losses_text, append_delays};
-use crate::overview::overview_text;
+use crate::obstacles::recovery_heading;
+use crate::overview::recoveries::notable;
+use crate::overview::{ServiceRow, overview_sections};
 use crate::placement::placement_text;
 use crate::repeated_calls::repeated_calls;
 use crate::run::is_long_run;
 use crate::say;
 use crate::sites::{SITES_MAX, SiteList};
-use crate::untested::{UNTESTED_MAX, UntestedList, untested_section};
+use crate::untested::{UNTESTED_MAX, UntestedList, nothing_untested, untested_topic};
 
-use crate::story::{Narrator, story_of_report};
+use crate::story::story_of_report;
 use crate::text::{ReportStyle, Text, Tone, on_one_line};
 use crate::traffic::traffic_table;
 use crate::{ExpectationResult, ExpectationStatus, Run, data};
-
-/// Number of facts that are shown before a violated invariant.
-const LAST_FACTS: usize = 8;
 
 /// The whole report, without what prevents losses.
 #[must_use]
@@ -67,11 +69,7 @@ pub fn report_beginning(run: &Run<'_>, style: ReportStyle) -> Text {
     if is_long_run(run.view.setup()) {
         return style.fit(text);
     }
-    if let Some(list) = SiteList::of(run.view.setup()).filter(|list| !list.sites.is_empty()) {
-        for sentence in list.sentences("", style.limit(SITES_MAX), locale) {
-            text.line(Tone::Faint, sentence);
-        }
-    }
+    text.append(sections_text(&[site_model(run, style)], locale));
     let transcript = crate::shell::transcript(run, style);
     if !transcript.is_empty() {
         text.section(&say!(locale, "shell-section"));
@@ -108,9 +106,8 @@ pub fn report_beginning(run: &Run<'_>, style: ReportStyle) -> Text {
 pub fn report_end(run: &Run<'_>, remedies: &[Remedy], caveat: Text, style: ReportStyle) -> Text {
     let locale = style.locale;
     let mut text = Text::new();
-    let is_long = is_long_run(run.view.setup());
-    if is_long {
-        text.append(long_run_text(run, style));
+    if is_long_run(run.view.setup()) {
+        text.append(sections_text(&long_run_sections(run, style), locale));
     } else {
         let omitted = if style.details { SortedSet::new() } else { repeated_calls(run) };
         if let Some(losses) = abridged_losses_text(run, None, remedies, &omitted, locale) {
@@ -126,28 +123,89 @@ pub fn report_end(run: &Run<'_>, remedies: &[Remedy], caveat: Text, style: Repor
     if let Some(raft) = run.raft {
         text.append(raft.text(run.recording.census.names()));
     }
+    text.append(sections_text(&closing_sections(run, remedies, caveat, style), locale));
+    style.fit(text)
+}
+
+/// The document for the page of a run: the sections of the terminal's report, with nothing left out for brevity. The story and
+/// the final tables are left to the player.
+#[must_use]
+pub fn report_for_page(run: &Run<'_>, remedies: &[Remedy], caveat: Text, locale: Locale) -> Report {
+    let style = ReportStyle { locale, details: true, screen: None };
+    let failed = run.expectations.iter().filter(|result| result.verdict == ExpectationStatus::Failed);
+    let mut sections = vec![
+        Section::new(Topic::Failures, vec![checks(failed, locale)]),
+        Section::new(Topic::Assumptions, vec![Part::plain(say!(locale, "report-simulated"))]),
+        inputs(run, locale),
+    ];
+    if is_long_run(run.view.setup()) {
+        sections.extend(long_run_sections(run, style));
+    } else {
+        sections.push(site_model(run, style));
+    }
+    sections.extend(closing_sections(run, remedies, caveat, style));
+    if UntestedList::of(run.recording).entries.is_empty() {
+        sections.push(nothing_untested(locale));
+    }
+    let (name, about) = (run.scenario.name.clone(), run.scenario.about.clone());
+    Report { name, about, setup: setup_line(run, locale), locale, sections }
+}
+
+/// The top of the summary in up to three sentences: the least available service, the worst incident and the longest recovery.
+pub(crate) fn brief(run: &Run<'_>, incidents: &[Incident], locale: Locale) -> Vec<String> {
+    let mut services = ServiceRow::all(run, incidents);
+    services.retain(ServiceRow::is_worth_a_row);
+    if is_long_run(run.view.setup()) {
+        excuse_pauses(&mut services, run, locale);
+    }
+    let mut sentences = Vec::new();
+    if let Some(row) =
+        services.iter().find(|row| row.impact.availability().is_some_and(|share| share < Ratio::ONE))
+    {
+        let (_, share) = row.availability_cell(locale);
+        sentences.push(say!(locale, "summary-availability", name = row.impact.name, share));
+    }
+    if let Some(worst) = incidents.first() {
+        sentences.push(say!(
+            locale,
+            "summary-incident",
+            count = incidents.len(),
+            cost = worst.cost_text(locale)
+        ));
+    }
+    if let Some(longest) = notable(run.recording).first() {
+        sentences.push(say!(
+            locale,
+            "summary-recovery",
+            recovery = recovery_heading(longest, run.recording, false, locale)
+        ));
+    }
+    sentences
+}
+
+/// The expectations, the summary of a short run, what was not tested, and the verdict.
+fn closing_sections(run: &Run<'_>, remedies: &[Remedy], caveat: Text, style: ReportStyle) -> Vec<Section> {
+    let locale = style.locale;
+    let mut sections = Vec::new();
     if !run.expectations.is_empty() {
-        text.section(&say!(locale, "report-expectations"));
-        text.append(expectation_lines_in(run.expectations, locale));
+        let title = say!(locale, "report-expectations");
+        sections.push(Section::titled(Topic::Expectations, title, vec![checks(run.expectations, locale)]));
     }
     if !run.violations.is_empty() {
-        text.section(&say!(locale, "report-invariants"));
-        violations(run, &mut text);
+        sections.push(Section::titled(Topic::Failures, say!(locale, "report-invariants"), violations(run)));
     }
-    let mut ending = Text::new();
-    ending.end_line();
-    ending.append(caveat);
-    verdict(run, &mut ending, locale);
-    if !is_long {
-        text.append(overview_text(run, remedies, &ending, style));
+    let mut ending = vec![Section::new(Topic::Caveats, vec![Part::Gap, Part::Prose(caveat)])];
+    ending.extend(verdict_sections(run, locale));
+    if !is_long_run(run.view.setup()) {
+        sections.extend(overview_sections(run, remedies, &sections_text(&ending, locale), style));
     }
-    text.append(untested_section(
+    sections.extend(untested_topic(
         &UntestedList::of(run.recording).entries,
         style.limit(UNTESTED_MAX),
         locale,
     ));
-    text.append(ending);
-    style.fit(text)
+    sections.extend(ending);
+    sections
 }
 
 /// Appends the first lines of a report: the scenario, its hosts, its seed and its parameters.
@@ -158,16 +216,33 @@ pub(crate) fn heading(run: &Run<'_>, text: &mut Text, locale: Locale) {
         text.plain(format!(": {}", on_one_line(scenario.about.trim_end())));
     }
     text.end_line();
+    text.line(Tone::Faint, setup_line(run, locale));
+    text.append(sections_text(&[inputs(run, locale)], locale));
+}
+
+/// `3 managers, 2 workers, seed 0, replicas=2`
+fn setup_line(run: &Run<'_>, locale: Locale) -> String {
     let mut line = host_counts(run.view.setup(), locale);
-    line.push_str(&format!(", {}", say!(locale, "report-seed", seed = scenario.seed)));
-    for (name, value) in &scenario.params {
+    line.push_str(&format!(", {}", say!(locale, "report-seed", seed = run.scenario.seed)));
+    for (name, value) in &run.scenario.params {
         line.push_str(&format!(", {name}={value}"));
     }
-    text.line(Tone::Faint, on_one_line(&line));
-    append_load_files(text, run.view.setup().extensions(), locale);
-    for sentence in fast_forward_sentences(run, locale) {
-        text.line(Tone::Faint, sentence);
-    }
+    on_one_line(&line)
+}
+
+/// How the load files were read, and how much of the run was skipped.
+fn inputs(run: &Run<'_>, locale: Locale) -> Section {
+    let mut parts = load_file_parts(run.view.setup().extensions(), locale);
+    parts.extend(fast_forward_sentences(run, locale).into_iter().map(Part::faint));
+    Section::new(Topic::Assumptions, parts)
+}
+
+/// What the sites of a short run need.
+fn site_model(run: &Run<'_>, style: ReportStyle) -> Section {
+    let list = SiteList::of(run.view.setup()).filter(|list| !list.sites.is_empty());
+    let sentences =
+        list.map(|list| list.sentences("", style.limit(SITES_MAX), style.locale)).unwrap_or_default();
+    Section::new(Topic::Assumptions, sentences.into_iter().map(Part::faint).collect())
 }
 
 /// The hosts at the start of the run: `3 managers, 2 workers`, and hosts that are not in a swarm yet.
@@ -191,91 +266,7 @@ pub fn expectation_lines(expectations: &[ExpectationResult]) -> Text {
 /// Like [`expectation_lines`], in a language.
 #[must_use]
 pub fn expectation_lines_in(expectations: &[ExpectationResult], locale: Locale) -> Text {
-    let mut text = Text::new();
-    for ExpectationResult { place, text: expected, seen, because, verdict } in expectations {
-        let (tone, word) = match verdict {
-            ExpectationStatus::Passed => (Tone::Good, say!(locale, "report-pass")),
-            ExpectationStatus::Failed => (Tone::Bad, say!(locale, "report-fail")),
-            ExpectationStatus::NotReached => (Tone::Faint, say!(locale, "report-skip")),
-        };
-        text.plain("  ");
-        text.push(tone, word);
-        text.plain("  ");
-        text.begin_sentence();
-        text.plain(expected);
-        if *verdict == ExpectationStatus::Failed {
-            text.end_line();
-            text.push(Tone::Bad, format!("        {seen}"));
-            text.push(Tone::Faint, format!(" ({place})"));
-        } else if !seen.is_empty() {
-            text.push(Tone::Faint, format!(" ({seen})"));
-        }
-        text.end_line();
-        if let Some(because) = because {
-            text.line(Tone::Faint, format!("        {because}"));
-        }
-    }
-    text
-}
-
-/// Every violation with the scenario and seed that reproduce it.
-fn violations(run: &Run<'_>, text: &mut Text) {
-    for violation in run.violations {
-        text.line(Tone::Bad, format!("  {violation}"));
-        let file = &run.scenario.file;
-        let seed = run.scenario.seed;
-        text.line(Tone::Plain, format!("  scenario {file}, seed {seed}; the last facts before it:"));
-        for line in last_facts(run.recording, violation.time) {
-            text.line(Tone::Faint, line);
-        }
-    }
-}
-
-fn last_facts(recording: &Recording, time: SimTime) -> Vec<String> {
-    let before = recording.facts.partition_point(|record| record.time <= time);
-    let facts = &recording.facts[before.saturating_sub(LAST_FACTS)..before];
-    let narrator = Narrator::new(recording, Locale::ENGLISH);
-    let line = |record: &FactRecord| {
-        let words = narrator.fact(record);
-        format!("    fact {} at {}: {words}", record.id.0, record.time.in_seconds())
-    };
-    facts.iter().map(line).collect()
-}
-
-/// Appends the last lines of a report: whether the run has passed, any lost data, and the hashes.
-pub(crate) fn verdict(run: &Run<'_>, text: &mut Text, locale: Locale) {
-    let count = |verdict| run.expectations.iter().filter(|result| result.verdict == verdict).count();
-    let passed = count(ExpectationStatus::Passed);
-    let skipped = count(ExpectationStatus::NotReached);
-    text.keep_line();
-    match (run.passed(), run.expectations.is_empty()) {
-        (true, true) => text.push(Tone::Good, say!(locale, "report-done")),
-        (true, false) => text.push(Tone::Good, say!(locale, "report-passed")),
-        (false, _) => text.push(Tone::Bad, say!(locale, "report-failed")),
-    }
-    let mut line = format!(" {}", say!(locale, "report-ended", at = locale.time(run.recording.ended)));
-    if !run.expectations.is_empty() {
-        line.push_str(&format!(": {}", say!(locale, "report-holding", passed, all = run.expectations.len())));
-    }
-    if skipped > 0 {
-        line.push_str(&format!(", {}", say!(locale, "report-not-reached", skipped)));
-    }
-    if !run.violations.is_empty() {
-        line.push_str(&format!(", {}", say!(locale, "report-violations", count = run.violations.len())));
-    }
-    text.plain(line);
-    let untested = UntestedList::of(run.recording).entries.len();
-    if untested > 0 {
-        text.plain("; ");
-        text.push(Tone::Fault, say!(locale, "untested-count", count = untested));
-    }
-    if let Some(verdicts) = data::verdicts(&data::troubles(run.recording), locale) {
-        text.plain("; ");
-        text.push(Tone::Bad, verdicts);
-    }
-    text.end_line();
-    text.keep_line();
-    text.line(Tone::Faint, format!("trace {}  state {}", hash(run.trace_hash), hash(run.state_hash())));
+    sections_text(&[Section::continued(Topic::Expectations, vec![checks(expectations, locale)])], locale)
 }
 
 #[cfg(test)]

@@ -68,6 +68,11 @@ impl Table {
         self.0.rows.len() == usize::from(self.0.has_header)
     }
 
+    /// Its rows and their layout.
+    pub(crate) fn grid(&self) -> &Grid {
+        &self.0
+    }
+
     /// The table with the tones of its cells. Each line ends with a line break.
     #[must_use]
     pub fn to_text(&self) -> Text {

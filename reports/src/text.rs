@@ -1,6 +1,7 @@
 //! Text with a tone for each part, so that a terminal can show colours.
 mod grid;
 mod layout;
+mod prose;
 mod wrap;
 
 use std::fmt;
@@ -8,7 +9,7 @@ use std::fmt;
 pub(crate) use self::grid::{Grid, Row};
 use self::layout::Mark;
 pub use self::layout::{ReportStyle, Screen};
-pub(crate) use self::wrap::is_unit;
+pub use self::prose::{shortened, wrap};
 
 /// The meaning of a part of a text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use sim_core::Recording;
 use sim_core::model::setup::UserData;
 
+use crate::document::report::{Part, Section, Topic, sections_text};
 use crate::locale::Locale;
 use crate::say;
 use crate::text::{Text, Tone, on_one_line};
@@ -146,31 +147,40 @@ impl UntestedList {
     }
 }
 
-/// The section `Not tested`, with at most `limit` entries. Empty if there are none.
+/// The section `Not tested` of a report, with at most `limit` entries. None if there are none.
+#[must_use]
+pub fn untested_topic(entries: &[Untested], limit: usize, locale: Locale) -> Option<Section> {
+    let section =
+        || Section::titled(Topic::Untested, say!(locale, "untested-section"), parts(entries, limit, locale));
+    (!entries.is_empty()).then(section)
+}
+
+/// What a page has instead of that section if the list is empty.
+#[must_use]
+pub fn nothing_untested(locale: Locale) -> Section {
+    Section::new(Topic::Untested, vec![Part::plain(say!(locale, "untested-none"))])
+}
+
+/// The section `Not tested` as text. Empty if there are no entries.
 #[must_use]
 pub fn untested_section(entries: &[Untested], limit: usize, locale: Locale) -> Text {
-    let mut text = Text::new();
-    if !entries.is_empty() {
-        text.section(&say!(locale, "untested-section"));
-        text.append(untested_lines(entries, limit, locale));
-    }
-    text
+    sections_text(untested_topic(entries, limit, locale).as_slice(), locale)
 }
 
 /// Two indented lines for each of the first `limit` entries: the problem, and its likely fix.
 #[must_use]
 pub fn untested_lines(entries: &[Untested], limit: usize, locale: Locale) -> Text {
-    let mut text = Text::new();
+    sections_text(&[Section::continued(Topic::Untested, parts(entries, limit, locale))], locale)
+}
+
+fn parts(entries: &[Untested], limit: usize, locale: Locale) -> Vec<Part> {
+    let mut parts = Vec::new();
     for Untested { file, line, problem, fix, .. } in entries.iter().take(limit) {
-        text.plain("  ");
-        text.begin_sentence();
-        text.line(Tone::Fault, on_one_line(&format!("{file}:{line}: {problem}")));
-        text.plain("    ");
-        text.begin_sentence();
-        text.line(Tone::Plain, on_one_line(fix));
+        let claim = (Tone::Fault, format!("{file}:{line}: {problem}"));
+        parts.push(Part::Statement { claim, details: vec![(Tone::Plain, fix.clone())] });
     }
     if entries.len() > limit {
-        text.line(Tone::Faint, format!("  {}", say!(locale, "untested-more", count = entries.len() - limit)));
+        parts.push(Part::faint(say!(locale, "untested-more", count = entries.len() - limit)));
     }
-    text
+    parts
 }

@@ -70,6 +70,24 @@ fn a_container_ends_at_the_crash_and_not_when_the_managers_learn_of_it() {
 }
 
 #[test]
+fn deployments_are_marked_except_for_the_one_that_begins_the_run() {
+    let text = r#"
+name: deployments
+cluster: { managers: 1 }
+timeline:
+  - { at: 0s, docker: "service create -d --name web app:1" }
+  - { at: 10s, docker: "service create -d --name api app:1" }
+  - { at: 10s, docker: "service create -d --name db app:1" }
+  - { at: 20s, docker: "service update -d --image app:2 web" }
+  - { at: 40s, docker: "service rollback -d web" }
+until: 60s
+"#;
+    let svg = chart("tasks.svg", text);
+    let key: Vec<&str> = svg.lines().filter_map(|line| Some(line.split_once(" s: ")?.1)).collect();
+    assert_eq!(key, ["deployment of api and db", "update of web", "rollback of web"]);
+}
+
+#[test]
 fn a_cause_has_the_same_colour_whichever_others_occur() {
     let alone = chart("requests.svg", library::text("retry-storm").expect("the library has it"));
     let with_refusals = chart("requests.svg", &OVERLOAD.replace("at: 5s", "at: 0s"));

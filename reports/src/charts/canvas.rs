@@ -61,6 +61,7 @@ pub(super) fn colour(kind: MarkerKind) -> RGBColor {
     match kind {
         MarkerKind::Fault => HARM,
         MarkerKind::Repair | MarkerKind::Planned => INK,
+        MarkerKind::Deployment => RUN,
         MarkerKind::Leader => SOFT,
     }
 }
@@ -74,7 +75,9 @@ pub(super) fn draw_sign(area: &Area<'_>, (x, y): (i32, i32), kind: MarkerKind, n
     drawn(match kind {
         MarkerKind::Fault | MarkerKind::Repair => area.draw(&diamond(r + 3, filled)),
         MarkerKind::Leader => area.draw(&Circle::new((x, y), r, filled)),
-        MarkerKind::Planned => area.draw(&Rectangle::new([(x - r, y - r), (x + r, y + r)], filled)),
+        MarkerKind::Deployment | MarkerKind::Planned => {
+            area.draw(&Rectangle::new([(x - r, y - r), (x + r, y + r)], filled))
+        }
     });
     let is_hollow = kind == MarkerKind::Repair;
     if is_hollow {

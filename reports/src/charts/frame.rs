@@ -1,6 +1,6 @@
 //! Stacked panels with a common time axis, shared by the charts of a run.
 //!
-//! Faults, new leaders and drained nodes are vertical lines through all panels. Their numbers stand above the panels
+//! Faults, deployments, new leaders and drained nodes are vertical lines through all panels. Their numbers stand above the panels
 //! and are explained below them, so that no text covers a curve.
 //! If there are too many for that, each kind is a row of ticks above the panels.
 use std::ops::Range;

@@ -13,7 +13,7 @@ pub fn page(document: &Document) -> String {
 }
 
 /// Blocks as HTML. `row` is the number of their entry in a ranking, of whose folds only one is open at a time.
-fn write(blocks: &[Block], row: usize) -> String {
+pub(super) fn write(blocks: &[Block], row: usize) -> String {
     let fold = |title: &str, content: &str| {
         format!("<details name=\"row-{row}\"><summary>{}</summary>{content}</details>\n", escape(title))
     };
@@ -71,6 +71,6 @@ fn numbered((number, entry): (usize, &Entry)) -> String {
 }
 
 /// Text that stays text, in an element and in an attribute with double quotes.
-fn escape(text: &str) -> String {
+pub(super) fn escape(text: &str) -> String {
     text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }

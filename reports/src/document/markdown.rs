@@ -1,6 +1,6 @@
 //! Documents as comments on a pull request or an issue.
 use super::{Block, Change, Document, Entry, Language, Span};
-use crate::phrases::shortened;
+use crate::text::shortened;
 
 /// The most bytes of a comment. GitHub refuses more than 65 536 characters, and a job may add some.
 const COMMENT_MAX: usize = 64_000;

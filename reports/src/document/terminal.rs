@@ -1,8 +1,7 @@
 //! Documents as wrapped text with tones.
 use super::{Block, Change, Entry, Language, Level, WIDTH, words};
-use crate::phrases::wrap;
 use crate::table::Table;
-use crate::text::{Text, Tone, on_one_line};
+use crate::text::{Text, Tone, on_one_line, wrap};
 
 /// The spaces between columns.
 const GAP: usize = 3;

@@ -6,11 +6,12 @@ use sim_core::kernel::{SimDuration, SortedMap};
 use super::advice::{advice_json, advice_text, repairs_json};
 use super::{Incident, Part, Proof};
 use crate::blame::Cause;
+use crate::document::report::{self, IncidentEntry, Section, Topic, sections_text};
 use crate::locale::Locale;
 use crate::losses::rise_text;
 use crate::obstacles::{filter_name, tenths};
 use crate::say;
-use crate::text::{Text, Tone, on_one_line};
+use crate::text::{Text, on_one_line};
 
 /// The most obstacles that an incident names, and the most setbacks among its costs. JSON has all obstacles.
 const CLAUSES_MAX: usize = 3;
@@ -42,50 +43,56 @@ pub(super) fn because(cause: &Cause<'_>, parts: &[Part<'_>]) -> String {
 }
 
 impl Incident {
-    /// A sentence for the cost with its trigger, one for each obstacle, and one for the repair. `locale` must be that in
-    /// which the incident was made.
-    pub(crate) fn lines(&self, locale: Locale) -> Vec<String> {
+    /// The incident for a report. `locale` must be that in which it was made, and `is_major` says that it is among the worst.
+    pub(crate) fn entry(&self, is_major: bool, locale: Locale) -> IncidentEntry {
         let cost = self.cost_text(locale);
         // Its obstacles say what is wrong with a set-up.
         let is_told = self.is_only_setup && !self.obstruction.clauses.is_empty();
         let because = Some(&self.because).filter(|because| !because.is_empty() && !is_told);
-        let mut lines = vec![say!(locale, "incident-sentence", cost, because)];
-        lines.extend(
-            self.obstruction
-                .data
-                .iter()
-                .take(CLAUSES_MAX)
-                .map(|fate| say!(locale, "incident-data-fate", fate)),
-        );
-        if self.has_measured_cost() && !self.obstruction.outcomes.is_empty() {
+        let repair = self
+            .advice
+            .as_ref()
+            .map(|advice| say!(locale, "incident-repair", advice = advice_text(advice, locale)));
+        IncidentEntry {
+            period: self.period.clone(),
+            began: locale.time(self.period.start),
+            cause: on_one_line(&self.cause),
+            sentence: on_one_line(&say!(locale, "incident-sentence", cost, because)),
+            cost: on_one_line(&cost),
+            details: self.details(locale).iter().map(|line| on_one_line(line)).collect(),
+            repair: repair.as_deref().map(on_one_line),
+            recoveries: self.recoveries.clone(),
+            is_major,
+        }
+    }
+
+    /// The sentences about its data, its further outcomes, its symptom and its obstacles.
+    fn details(&self, locale: Locale) -> Vec<String> {
+        let obstruction = &self.obstruction;
+        let mut lines = Vec::new();
+        for fate in obstruction.data.iter().take(CLAUSES_MAX) {
+            lines.push(say!(locale, "incident-data-fate", fate));
+        }
+        if self.has_measured_cost() && !obstruction.outcomes.is_empty() {
             lines.push(say!(locale, "incident-also", outcomes = self.outcomes(locale)));
         }
-        lines.extend(self.obstruction.symptom.iter().map(|symptom| say!(locale, "incident-how", symptom)));
-        lines.extend(
-            self.obstruction
-                .clauses
-                .iter()
-                .take(CLAUSES_MAX)
-                .map(|clause| say!(locale, "incident-obstacle", clause)),
-        );
-        lines.extend(
-            self.advice
-                .iter()
-                .map(|advice| say!(locale, "incident-repair", advice = advice_text(advice, locale))),
-        );
-        lines.iter().map(|line| on_one_line(line)).collect()
-    }
-
-    /// Its [`lines`](Self::lines) as one paragraph.
-    pub(crate) fn sentence(&self, locale: Locale) -> String {
-        self.lines(locale).join(" ")
-    }
-
-    /// Adds its lines to a text, as an item of a list.
-    pub(crate) fn write(&self, locale: Locale, text: &mut Text) {
-        for (index, line) in self.lines(locale).iter().enumerate() {
-            text.line(Tone::Plain, format!("  {} {line}", if index == 0 { '*' } else { ' ' }));
+        lines.extend(obstruction.symptom.iter().map(|symptom| say!(locale, "incident-how", symptom)));
+        for clause in obstruction.clauses.iter().take(CLAUSES_MAX) {
+            lines.push(say!(locale, "incident-obstacle", clause));
         }
+        lines
+    }
+
+    /// All its sentences as one paragraph.
+    pub(crate) fn sentence(&self, locale: Locale) -> String {
+        let IncidentEntry { sentence, details, repair, .. } = self.entry(true, locale);
+        [vec![sentence], details, Vec::from_iter(repair)].concat().join(" ")
+    }
+
+    /// Adds its sentences to a text, as an item of a list.
+    pub(crate) fn write(&self, locale: Locale, text: &mut Text) {
+        let list = report::Part::Incidents(vec![self.entry(true, locale)]);
+        text.append(sections_text(&[Section::continued(Topic::Incidents, vec![list])], locale));
     }
 
     /// True if it has cost requests, uptime or data.

@@ -8,12 +8,13 @@ use sim_core::kernel::{SimDuration, SortedMap};
 use sim_core::model::setup::UserData;
 use sim_core::model::{DataState, FailureCause};
 
+use crate::document::report::{Figure, Part, Section, Topic};
 use crate::incidents::Incident;
 use crate::locale::Locale;
 use crate::obstacles::{ObstacleWords, obstacle_label};
 use crate::sites::availability::{SiteCost, SiteImpact, SiteMeter, SiteObstacle};
 use crate::sites::{SITES_MAX, SiteList};
-use crate::text::{ReportStyle, Text, Tone, on_one_line};
+use crate::text::{ReportStyle, Tone};
 use crate::words::cause_name;
 use crate::{Run, say};
 
@@ -48,29 +49,24 @@ impl SiteFixes {
     }
 }
 
-/// The section with what each site needs and how available it was, the worst first. Empty if the scenario has no `sites`.
-pub(crate) fn sites_text(run: &Run<'_>, style: ReportStyle) -> Text {
+/// The figures of the least available site, and the section with what each site needs and how available it was, the worst
+/// first. Neither if the scenario has no `sites`.
+pub(super) fn figures_and_section(run: &Run<'_>, style: ReportStyle) -> (Vec<Figure>, Option<Section>) {
     let locale = style.locale;
-    let mut text = Text::new();
-    let Some(list) = SiteList::of(run.view.setup()) else { return text };
+    let Some(list) = SiteList::of(run.view.setup()) else { return (Vec::new(), None) };
     let mut impacts = SiteMeter::new(run.recording, run.view).impacts();
     impacts.sort_indirect_by_key(SiteImpact::availability);
     let sites = impacts.iter().map(|impact| impact.site.clone()).collect();
     let limit = style.limit(SITES_MAX);
-    text.section(&say!(locale, "site-section"));
-    for sentence in (SiteList { sites, left_out: list.left_out.clone() }).sentences("", limit, locale) {
-        add_line(&mut text, 2, Tone::Plain, &sentence);
-    }
+    let sentences = SiteList { sites, left_out: list.left_out.clone() }.sentences("", limit, locale);
+    let mut parts: Vec<Part> = sentences.into_iter().map(Part::plain).collect();
     for (index, impact) in impacts.iter().enumerate() {
-        if index <= limit {
-            text.end_line();
-        }
-        add_line(&mut text, 2, Tone::Heading, &headline(impact, locale));
-        if index < limit {
-            explain(&mut text, run, impact, style);
-        }
+        parts.extend((index <= limit).then_some(Part::Gap));
+        let details = if index < limit { explanation(run, impact, style) } else { Vec::new() };
+        parts.push(Part::Statement { claim: (Tone::Heading, headline(impact, locale)), details });
     }
-    text
+    let figures = impacts.iter().find_map(|impact| figures(impact, locale)).unwrap_or_default();
+    (figures, Some(Section::titled(Topic::Services, say!(locale, "site-section"), parts)))
 }
 
 /// Puts the incidents first in which a site lost its data, and then the ones during which the sites have lost the most time.
@@ -91,43 +87,55 @@ pub(super) fn rank_by_cost_to_sites(incidents: &mut [Incident], run: &Run<'_>) {
     });
 }
 
-fn add_line(text: &mut Text, indent: usize, tone: Tone, sentence: &str) {
-    text.plain(" ".repeat(indent));
-    text.begin_sentence();
-    text.line(tone, on_one_line(sentence));
+/// `99.9 % of requests`. None if the site was not measured.
+fn share(impact: &SiteImpact<'_>, locale: Locale) -> Option<String> {
+    let unit = if impact.is_of_requests { "overview-of-requests" } else { "overview-of-time" };
+    Some(say!(locale, unit, share = impact.availability()?.percent_text()))
+}
+
+/// The availability of a site, and the downtime that it equals. None if the site was not measured.
+fn figures(impact: &SiteImpact<'_>, locale: Locale) -> Option<Vec<Figure>> {
+    let tone = if impact.lost() == 0 { Tone::Good } else { Tone::Bad };
+    let figure = |column: &str, value| Figure {
+        label: say!(locale, column),
+        subject: Some(impact.site.name.clone()),
+        value: (tone, value),
+    };
+    let time = locale.rounded_span(impact.as_time(impact.lost()));
+    Some(vec![figure("column-availability", share(impact, locale)?), figure("column-downtime", time)])
 }
 
 fn headline(impact: &SiteImpact<'_>, locale: Locale) -> String {
     let name = &impact.site.name;
-    let Some(availability) = impact.availability() else { return say!(locale, "site-unmeasured", name) };
-    let unit = if impact.is_of_requests { "overview-of-requests" } else { "overview-of-time" };
-    let share = say!(locale, unit, share = availability.percent_text());
+    let Some(share) = share(impact, locale) else { return say!(locale, "site-unmeasured", name) };
     say!(locale, "site-figure", name, share, time = locale.rounded_span(impact.as_time(impact.lost())))
 }
 
-fn explain(text: &mut Text, run: &Run<'_>, impact: &SiteImpact<'_>, style: ReportStyle) {
+/// The sentences about what has cost a site most, its fix, and damaged data.
+fn explanation(run: &Run<'_>, impact: &SiteImpact<'_>, style: ReportStyle) -> Vec<(Tone, String)> {
     let locale = style.locale;
     let time = |cost: &SiteCost| locale.rounded_span(impact.as_time(cost.lost));
+    let mut sentences = Vec::new();
     if let Some((greatest, others)) = impact.costs.split_first() {
         let clause = clause(run, greatest, locale);
-        add_line(text, 4, Tone::Plain, &say!(locale, "site-greatest", time = time(greatest), clause));
+        sentences.push((Tone::Plain, say!(locale, "site-greatest", time = time(greatest), clause)));
         if let Some(fix) = SiteFixes::find(run.recording, &impact.site.name) {
-            let (tone, sentence) = fix_sentence(fix, impact, locale);
-            add_line(text, 4, tone, &sentence);
+            sentences.push(fix_sentence(fix, impact, locale));
         }
         let mut parts = Vec::new();
         for cost in others.iter().take(style.limit(OTHER_COSTS_MAX)) {
             parts.push(format!("{} {}", time(cost), cost_label(cost, locale)));
         }
         if !parts.is_empty() {
-            add_line(text, 4, Tone::Faint, &say!(locale, "site-next", costs = parts.join(", ")));
+            sentences.push((Tone::Faint, say!(locale, "site-next", costs = parts.join(", "))));
         }
     }
     for service in &impact.site.data {
         if run.recording.volumes().state_of(service) == Some(DataState::Damaged) {
-            add_line(text, 4, Tone::Bad, &say!(locale, "site-damaged", service));
+            sentences.push((Tone::Bad, say!(locale, "site-damaged", service)));
         }
     }
+    sentences
 }
 
 fn fix_sentence(fix: &SiteFix, impact: &SiteImpact<'_>, locale: Locale) -> (Tone, String) {

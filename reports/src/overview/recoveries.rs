@@ -8,6 +8,7 @@ use sim_core::kernel::SortedMap;
 
 use super::services::LONG_STARTUP;
 use crate::Run;
+use crate::document::report::RecoveryEntry;
 use crate::obstacles::ObstacleWords;
 use crate::setbacks::is_needless;
 use crate::text::ReportStyle;
@@ -31,8 +32,8 @@ pub(crate) fn notable(recording: &Recording) -> Vec<Recovery> {
     recoveries
 }
 
-/// The lines of the summary. If a service has several, each says when it began.
-pub(super) fn lines(run: &Run<'_>, style: ReportStyle) -> Vec<String> {
+/// The recoveries of the summary. If a service has several, each says when it began.
+pub(super) fn entries(run: &Run<'_>, style: ReportStyle) -> Vec<RecoveryEntry> {
     let words = ObstacleWords { recording: run.recording, store: None, locale: style.locale };
     let recoveries = notable(run.recording);
     let mut counts = SortedMap::<&str, usize>::new();
@@ -41,6 +42,6 @@ pub(super) fn lines(run: &Run<'_>, style: ReportStyle) -> Vec<String> {
     }
     recoveries
         .iter()
-        .map(|recovery| words.recovery(recovery, counts[&recovery.service.as_str()] > 1))
+        .map(|recovery| words.recovery_entry(recovery, counts[&recovery.service.as_str()] > 1))
         .collect()
 }

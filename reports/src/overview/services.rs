@@ -25,7 +25,7 @@ pub(crate) struct ServiceRow {
     pub(super) history: Option<ServiceHistory>,
     /// The time for which it was down for its users.
     pub(crate) user_outage: SimDuration,
-    healing: Healing,
+    pub(super) healing: Healing,
     /// True if an incident has harmed it, even if only with slow answers or lost data.
     has_incident: bool,
     /// The median and the 99th percentile of its users' answered requests.
@@ -34,7 +34,7 @@ pub(crate) struct ServiceRow {
 
 /// The longest time to heal of a service, ordered from good to bad.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-enum Healing {
+pub(super) enum Healing {
     #[default]
     NotNeeded,
     Took(SimDuration),
@@ -110,7 +110,7 @@ impl ServiceRow {
         (tone, say!(locale, key, share = availability.percent_text()))
     }
 
-    fn user_outage_cell(&self, locale: Locale) -> (Tone, String) {
+    pub(super) fn user_outage_cell(&self, locale: Locale) -> (Tone, String) {
         let tone = if self.user_outage.is_zero() { Tone::Plain } else { Tone::Bad };
         if self.has_users() { (tone, tenths(self.user_outage, locale)) } else { no_value() }
     }
@@ -129,7 +129,7 @@ impl ServiceRow {
         }
     }
 
-    fn healing_cell(&self, locale: Locale) -> (Tone, String) {
+    pub(super) fn healing_cell(&self, locale: Locale) -> (Tone, String) {
         match self.healing {
             Healing::NotNeeded => no_value(),
             Healing::Took(time) => (Tone::Plain, locale.short_span(time)),

@@ -11,7 +11,7 @@ use crate::latency_sources::latency_sources;
 pub(super) struct SourceLatency<'a> {
     series: TimeSeries<'a>,
     pub(super) source: TrafficId,
-    pub(super) slow_periods: Vec<SlowPeriod>,
+    slow_periods: Vec<SlowPeriod>,
 }
 
 impl<'a> SourceLatency<'a> {

@@ -3,6 +3,7 @@ mod output;
 
 use std::ops::Bound;
 
+use sim_core::Recording;
 use sim_core::internal::{FaultKind, Faults};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::keys;
@@ -21,10 +22,10 @@ use super::omitted::edges_of_loops;
 use super::steps::Steps;
 use super::swarm::SwarmTrack;
 use super::tasks::{PHASES, Phase, TaskTrack};
-use crate::Run;
 use crate::changes::version_of;
 use crate::locale::Locale;
 use crate::words::forgotten;
+use crate::{Run, data};
 
 /// Everything that changes over time.
 pub(super) struct Replay<'a> {
@@ -108,6 +109,12 @@ impl ServiceTrack<'_> {
     }
 }
 
+/// A sentence for each service that lacks data at the end, and since when it does.
+fn data_troubles(recording: &Recording, locale: Locale) -> Vec<(SimTime, String)> {
+    let troubles = data::troubles(recording);
+    troubles.iter().map(|trouble| (trouble.since(recording), trouble.verdict(true, locale))).collect()
+}
+
 /// The task that a fact is about.
 fn task_of(fact: &Fact) -> Option<TaskId> {
     if let Subject::Task(task) = fact.subject() { Some(task) } else { None }
@@ -138,7 +145,7 @@ impl<'a> Replay<'a> {
             edges: edges_of_loops(run),
             headlines: Steps::default(),
             cached_headline: None,
-            data_troubles: super::summary::data_troubles(run.recording, locale),
+            data_troubles: data_troubles(run.recording, locale),
         };
         replay.load_initial_state(view);
         let troubles = replay.data_troubles.iter().map(|(since, _)| *since);

@@ -57,7 +57,7 @@ fn is_before_unit(line: &str, at: usize) -> bool {
 }
 
 /// True for a unit, with or without punctuation after it.
-pub(crate) fn is_unit(word: &str) -> bool {
+pub(super) fn is_unit(word: &str) -> bool {
     UNITS.contains(&word.trim_end_matches(|c: char| c.is_ascii_punctuation() && c != '%'))
 }
 

@@ -108,12 +108,13 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
             Ok::<_, CliError>(if is_advised { advice::remedies(&scenario, &outcome) } else { Vec::new() })
         });
     let remedies = remedies?;
+    let assumptions = if page.is_some() { assumptions(&source, &scenario) } else { Vec::new() };
     publish(
         arguments,
         &scenario,
         &info,
         &outcome,
-        &Findings { raft, page, remedies, ties, comparison, extended, explained_task },
+        &Findings { raft, page, remedies, ties, comparison, extended, explained_task, assumptions },
         files,
     )?;
     let passed = outcome.passed() && !UntestedList::of(&outcome.recording).fails();
@@ -121,6 +122,13 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     // The process is about to end. Dropping a million tasks one by one would take seconds.
     std::mem::forget(outcome);
     Ok(status)
+}
+
+/// What was assumed to make a scenario of a stack or a dump.
+fn assumptions(source: &ScenarioSource, scenario: &Scenario) -> Vec<String> {
+    let mut all = source.year.as_ref().map(|year| year.assumptions()).unwrap_or_default();
+    all.extend(source.assumptions(scenario));
+    all
 }
 
 /// Refuses outputs that would replace files of the user, before the scenario is read.
@@ -205,6 +213,8 @@ struct Findings {
     extended: Option<Scenario>,
     /// The task of `--explain`, by its name in the run.
     explained_task: Option<String>,
+    /// What was assumed about a stack or a dump. Empty without `--report`.
+    assumptions: Vec<String>,
 }
 
 /// Adds the remaining outputs to `files`, commits them, and prints the result.
@@ -237,7 +247,14 @@ fn publish(
     if let (Some(folder), Some(page)) = (&arguments.report, page) {
         let data = report::page_data(scenario, &run, page, findings, arguments.lang)?;
         progress::during("writing the report", || {
-            report::write_files(&mut files, folder, (scenario, &run), &data, arguments.series.start_time)
+            let document = report::document(&run, findings, arguments.lang);
+            report::write_files(
+                &mut files,
+                folder,
+                (scenario, &run),
+                (document, &data),
+                arguments.series.start_time,
+            )
         })?;
     }
     if let Some(path) = &arguments.perfetto {

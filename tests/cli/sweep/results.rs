@@ -251,7 +251,9 @@ fn control_characters_are_escaped_and_paths_are_quoted() {
         "{ran:?}"
     );
     let charts = ["distribution.svg", "heat-map.svg"].map(|name| file(&folder.join("my runs"), name));
-    for text in charts.iter().chain([&ran.stdout]) {
+    let page = file(&folder.join("my runs"), "report.html");
+    assert!(page.contains("[31m&lt;b&gt;") && !page.contains("[31m<b>"), "{page}");
+    for text in charts.iter().chain([&ran.stdout, &page]) {
         assert!(text.contains("c\\nd") && !text.contains(['\u{1b}', '\u{ffff}']), "{text}");
     }
     let planned = run(&folder, &["sweep", "s.yaml", "--plan", "my parts"]).stdout;
@@ -280,6 +282,20 @@ fn force_keeps_files_that_no_sweep_has_written() {
         assert_eq!(sweep(&folder, &format!("s.yaml --seeds {seeds} --out o --force")).code, 0);
     }
     assert_eq!(file(&folder, "o/heat-map.svg"), "mine");
+}
+
+/// Earlier versions wrote no page, so their folders may have another file of that name.
+#[test]
+fn a_sweep_replaces_only_its_own_page() {
+    let folder = with_scenario("sweep-page");
+    for (seeds, runs) in [("0..2", ">2 runs<"), ("0..3", ">3 runs<")] {
+        let ran = sweep(&folder, &format!("s.yaml --seeds {seeds} --out o"));
+        assert_says(&ran, 0, "report written: open o/report.html in a browser\n");
+        assert!(file(&folder, "o/report.html").contains(runs));
+    }
+    put(&folder, "o/report.html", "mine");
+    assert_says(&sweep(&folder, "s.yaml --seeds 0..4 --out o"), 0, "o/report.html is not from a sweep");
+    assert_eq!(file(&folder, "o/report.html"), "mine");
 }
 
 #[test]

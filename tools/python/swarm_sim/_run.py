@@ -34,7 +34,9 @@ class Run:
     """The sites of a stack, each with its `name`, what it needs, and its `availability`."""
 
     def _repr_html_(self) -> str:
-        return f'<iframe srcdoc="{html.escape(self.page)}" width="100%" height="640" style="border:0"></iframe>'
+        # Without a base of its own, the links of the page would lead to the notebook.
+        page = self.page.replace("<head>", '<head><base href="about:srcdoc">', 1)
+        return f'<iframe srcdoc="{html.escape(page)}" width="100%" height="640" style="border:0"></iframe>'
 
 
 @dataclass(frozen=True, kw_only=True)

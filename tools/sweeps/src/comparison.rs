@@ -155,7 +155,7 @@ fn comparison(names: [&str; 2], rows: Sides<'_>, ties: Option<TieRemark>) -> Vec
     blocks.extend(remarks.into_iter().map(Block::plain));
     let others = printable(&describe_insignificant(&insignificant, &headline, has_no_table));
     blocks.extend([Block::Gap, Block::faint(format!("{runs} runs of each with the same seeds. {others}"))]);
-    blocks.push(Block::faint(headline.legend()));
+    blocks.push(Block::faint(headline.legend().join(" ")));
     blocks
 }
 

@@ -75,21 +75,23 @@ impl Headline {
         self.keys.iter().map(|key| Metric::from_key(key)).filter(move |metric| metric.name == name)
     }
 
-    /// A line that says whether availability is of requests or of time. Empty if no run has one.
-    pub(crate) fn legend(&self) -> String {
+    /// The lines that say whether availability is of requests or of time. Empty if no run has one.
+    pub(crate) fn legend(&self) -> Vec<String> {
         if self.has_sites {
-            let worst = if self.availability == AVAILABILITY {
-                "If no site is named, the figure is that of the worst site in each run.\n"
-            } else {
-                ""
-            };
-            return format!(
-                "A site is available while it answers in time, and has the services and data that it needs.\n{worst}"
-            );
+            let mut lines = vec![
+                "A site is available while it answers in time, and has the services and data that it needs."
+                    .to_owned(),
+            ];
+            if self.availability == AVAILABILITY {
+                lines.push(
+                    "If no site is named, the figure is that of the worst site in each run.".to_owned(),
+                );
+            }
+            return lines;
         }
         let services = self.metrics(AVAILABILITY).filter(|metric| metric.subject.is_some()).count();
         let meaning = match (services, self.with_users.len()) {
-            (0, _) => return String::new(),
+            (0, _) => return Vec::new(),
             (1, 0) => "the time with a serving replica: no users send requests".to_owned(),
             (_, 0) => "the time with a serving replica, for the weakest service if none is named".to_owned(),
             (all, some) if all == some && !self.lacks_users => {
@@ -100,7 +102,7 @@ impl Headline {
                 list(self.with_users.iter().cloned())
             ),
         };
-        format!("Availability is the share of {meaning}.\n")
+        vec![format!("Availability is the share of {meaning}.")]
     }
 
     /// A line about the services that have no serving replica at any time in some of the runs of a setting.

@@ -17,6 +17,7 @@ mod headline;
 mod long_runs;
 mod loss;
 mod metrics;
+mod page;
 mod parquet;
 mod ranking;
 mod results;
@@ -65,6 +66,7 @@ pub mod internal {
     pub use crate::cells::{Variants, combination_name};
     pub use crate::comparison::results_comparison;
     pub use crate::loss::loss_comparison;
+    pub use crate::page::report_page;
     pub use crate::serving::Replicas;
     pub use crate::sites::{long_run_sites, site_sentences};
     pub use crate::size::attempt::Attempt;

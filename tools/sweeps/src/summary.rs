@@ -1,17 +1,17 @@
 //! The statistics of a sweep, for each combination of values.
 mod answer;
 mod columns;
+mod report;
 mod standings;
 pub(crate) mod ties;
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
-use reports::document::terminal;
+use reports::document::Block;
+use reports::internal::Untested;
 use reports::phrases::joined;
-use reports::{Table, counted, csv_cell};
-use scenarios::shell::quote_for_terminal;
-use sim_core::internal::SortIndirect;
+use reports::{counted, csv_cell};
 use sim_core::model::setup::PlacementStrategy;
 
 use self::ties::{RandomTies, TieEffect};
@@ -19,7 +19,7 @@ use crate::assumptions::{self, run_length};
 use crate::cells::combination_name;
 use crate::data_harm;
 use crate::estimates;
-use crate::format::{COLUMN_GAP, percent, printable};
+use crate::format::{percent, printable};
 use crate::headline::Headline;
 use crate::long_runs::{self, Setting};
 use crate::metrics::{IMPACTS, Metric, TIME_TO_DETECT};
@@ -85,9 +85,9 @@ pub struct Summary {
     /// A line for each combination that harms data, by its index.
     data_harms: BTreeMap<usize, String>,
     /// The tables and the chart of availability. Empty unless the runs are long.
-    of_long_runs: String,
-    /// The section on what the runs have not tested.
-    untested: String,
+    of_long_runs: Vec<Block>,
+    /// What the runs have not tested.
+    untested: Vec<Untested>,
     /// One for each combination of values.
     pub cells: Vec<Cell>,
 }
@@ -121,7 +121,7 @@ impl Summary {
         let name = |cell: &Cell| if cells.len() > 1 { cell.name() } else { String::new() };
         let named: Vec<_> =
             cells.iter().zip(&for_means).map(|(cell, rows)| Setting { name: name(cell), rows }).collect();
-        let of_long_runs = terminal::text(&long_runs::blocks(&named)).to_string();
+        let of_long_runs = long_runs::blocks(&named);
         let scenarios = sweep.scenarios().unwrap_or_default();
         let scenario = scenarios.first();
         let has_fixed_placement = sweep.seeds().nth(1).is_some()
@@ -150,7 +150,7 @@ impl Summary {
             data_harms: data_harms.collect(),
             headline,
             of_long_runs,
-            untested: String::new(),
+            untested: Vec::new(),
             cells,
         };
         summary.extremes = summary.find_extremes();
@@ -173,7 +173,7 @@ impl Summary {
             is_sample: seeded.len() < results.rows.len(),
         });
         let rows = data_harm::with_random_ties(&results.rows, seeded);
-        let untested = results.untested.text(&sweep.scenario_label()).to_string();
+        let untested = results.untested.entries(&sweep.scenario_label());
         Summary { random_ties: random_ties.map(Box::new), untested, ..Summary::new(sweep, &rows) }
     }
 
@@ -182,73 +182,12 @@ impl Summary {
         self.means.get(&cell.values)?.get(key).copied()
     }
 
-    /// The answer in one sentence, a table of the cells, and how to repeat the worst runs.
-    #[must_use]
-    pub fn text(&self) -> String {
-        let mut text = self.answer_with_ties() + "\n";
-        text.extend(self.never_served.iter().take(LISTED_MAX).map(String::as_str));
-        if self.never_served.len() > LISTED_MAX {
-            let others = counted((self.never_served.len() - LISTED_MAX) as u64, "other combination");
-            text += &format!("A service never served with {others} too.\n");
-        }
-        text += &self.untested;
-        text += "\n";
-        text += &if self.of_long_runs.is_empty() { self.tables() } else { self.of_long_runs.clone() };
-        text += &self.headline.legend();
-        text.extend(self.length.iter().map(|length| format!("{length}\n")));
-        text += &self.objective_hint().unwrap_or_default();
-        let undetected = self.undetected();
-        if !undetected.is_empty() {
-            text += &format!("With {}, the lost node goes unnoticed.\n", alternatives(&undetected));
-        }
-        if self.has_fixed_placement {
-            text += "All runs place tasks alike. Real swarms choose among equal nodes at random: add `--ties seeded`.\n";
-        }
-        if let Some(random) = self.random_ties.as_ref().filter(|random| random.is_sample) {
-            let seeds = random.summary.cells.first().map_or(0, |cell| cell.runs);
-            text += &format!("Only the first {seeds} seeds were also run with random ties.\n");
-        }
-        text.extend(self.assumptions.iter().map(|assumption| format!("{assumption}\n")));
-        for name in &self.without_effect {
-            text += &format!("{name} makes no difference: the runs are the same with all its values.\n");
-        }
-        text += &self.failures();
-        text += &self.worst_runs();
-        text
-    }
-
-    /// The tables of pass rates and metrics, with their legend.
-    fn tables(&self) -> String {
-        let mut text = String::new();
-        let workloads = self.workload_columns();
-        let columns = self.impact_columns();
-        const MEDIANS: &str = "with their median and the middle 90 % of the runs";
-        let legend = match (self.has_pass_rate(), columns.is_empty() && workloads.is_empty()) {
-            (true, true) => "`passed` is shown with its 95 % confidence interval.".to_owned(),
-            (true, false) => {
-                format!("`passed` is shown with its 95 % confidence interval, the other columns {MEDIANS}.")
-            }
-            (false, true) => "The scenario has no expectations, and no metric of harm varies.".to_owned(),
-            (false, false) => format!("The scenario has no expectations. Metrics are shown {MEDIANS}."),
-        };
-        if self.has_pass_rate() || !columns.is_empty() {
-            text += &format!("{}\n", self.table(&columns, self.has_pass_rate()));
-        }
-        for columns in &workloads {
-            text += &format!("{}\n", self.table(columns, false));
-        }
-        text + &legend + "\n"
-    }
-
     /// How to ask which settings suffice, if users send requests and the scenario does not say what they need.
     fn objective_hint(&self) -> Option<String> {
         let source = Metric::from_key(self.headline.latency.as_ref()?).subject?.name();
         let objective = format!("{{ traffic: {}, availability: {{ min: 99% }} }}", serde_json::json!(source));
         (self.cells.len() > 1 && !self.has_pass_rate() && !self.is_generated).then(|| {
-            format!(
-                "To see which settings suffice, add an objective: `expect: [{}]`.\n",
-                printable(&objective)
-            )
+            format!("To see which settings suffice, add an objective: `expect: [{}]`.", printable(&objective))
         })
     }
 
@@ -257,88 +196,11 @@ impl Summary {
         self.cells.iter().any(|cell| !cell.expectations.is_empty() || cell.passed.part < 1.0)
     }
 
-    /// A row for each cell, with the metrics of these keys.
-    fn table(&self, columns: &[String], has_pass_rate: bool) -> Table {
-        let parameters =
-            self.cells.iter().take(1).flat_map(|cell| &cell.values).map(|(name, _)| printable(name));
-        let random =
-            self.random_ties.as_ref().filter(|random| has_pass_rate && random.effect.changes_pass_rate);
-        let rates = [has_pass_rate.then_some("passed"), random.map(|_| "passed with random ties")];
-        let titles = columns.iter().map(|key| printable(&Metric::from_key(key).title()));
-        let header = parameters.chain(rates.into_iter().flatten().map(str::to_owned)).chain(titles);
-        let mut table = Table::with_header(header).gap(COLUMN_GAP);
-        for (index, cell) in self.cells.iter().enumerate() {
-            let values = cell.values.iter().map(|(_, value)| printable(value));
-            let seeded = random.and_then(|random| random.summary.cells.get(index));
-            let rates = [has_pass_rate.then_some(cell), seeded].into_iter().flatten().map(Cell::pass_rate);
-            table.row(values.chain(rates).chain(columns.iter().map(|key| cell.distribution(key))));
-        }
-        table
-    }
-
     /// The combinations in which managers detect no loss of a node, although they do in others.
     pub(crate) fn undetected(&self) -> Vec<&Cell> {
         let (detected, undetected): (Vec<_>, Vec<_>) =
             self.cells.iter().partition(|cell| cell.figures.contains_key(TIME_TO_DETECT));
         if detected.is_empty() { Vec::new() } else { undetected }
-    }
-
-    /// The expectations that do not always hold, with the cells in which they do not, by ascending pass rate.
-    fn failures(&self) -> String {
-        let mut failures = Vec::new();
-        for cell in &self.cells {
-            let failing = cell.expectations.iter().filter(|(_, share)| share.part < 1.0);
-            failures.extend(failing.map(|(expectation, share)| (share.part, cell, expectation)));
-        }
-        failures.sort_indirect_by(|(rate, ..), (other_rate, ..)| rate.total_cmp(other_rate));
-        let mut table = Table::with_header(["pass rate", "settings", "expectation"]).gap(COLUMN_GAP);
-        for (rate, cell, expectation) in failures.iter().take(LINES_MAX) {
-            table.row([percent(*rate), cell.name(), printable(expectation)]);
-        }
-        if failures.len() > LINES_MAX {
-            table.line(format!("and {} more in summary.csv", failures.len() - LINES_MAX));
-        }
-        if table.is_empty() { String::new() } else { format!("\n{table}") }
-    }
-
-    fn worst_runs(&self) -> String {
-        let is_piped = self.label == "-";
-        let looks_like_flag = self.label.starts_with('-') && !is_piped;
-        let scenario = if looks_like_flag { format!("./{}", self.label) } else { self.label.clone() };
-        let flags: String = self.flags.iter().map(|word| format!(" {}", quote_for_terminal(word))).collect();
-        let command = |cell: &Cell| {
-            let sets = cell
-                .values
-                .iter()
-                .map(|(name, value)| format!(" --set {}", quote_for_terminal(&format!("{name}={value}"))));
-            format!(
-                "  swarm-sim run {}{}{flags} --seed {}{}{}\n",
-                if self.is_stack { "--stack " } else { "" },
-                quote_for_terminal(&scenario),
-                cell.worst,
-                sets.collect::<String>(),
-                if is_piped { " < FILE" } else { "" }
-            )
-        };
-        let few = self.cells.iter().take(LINES_MAX).map(command).collect::<String>();
-        let more = if self.cells.len() > LINES_MAX { "  and so on: summary.csv has them all\n" } else { "" };
-        let expects = self.cells.iter().any(|cell| !cell.expectations.is_empty());
-        let expects = expects.then(|| "failed expectations".to_owned());
-        let data = (!self.data_harms.is_empty()).then(|| "harm to data".to_owned());
-        let order: Vec<String> = data
-            .into_iter()
-            .chain(expects)
-            .chain(self.main_metric().map(|key| Metric::from_key(&key).title()))
-            .collect();
-        let order =
-            if order.is_empty() { String::new() } else { format!(", by {}", order.join(", then by ")) };
-        let pipe = if is_piped {
-            "The input came from a pipe: save it, and put its path in place of FILE.\n"
-        } else {
-            ""
-        };
-        let each = if self.cells.len() > 1 { " of each setting" } else { "" };
-        format!("\nThe worst run{each}{}:\n{few}{more}{pipe}", printable(&order))
     }
 
     /// Every expectation and metric of every cell, with its distribution and confidence intervals.

@@ -50,6 +50,11 @@ impl UntestedRuns {
     /// The section `Not tested`, for the file with this name. Empty if the list is.
     #[must_use]
     pub fn text(&self, file: &str) -> Text {
+        untested_section(&self.entries(file), UNTESTED_MAX, Locale::ENGLISH)
+    }
+
+    /// The list for the file with this name. An entry that only some runs have says how many.
+    pub(crate) fn entries(&self, file: &str) -> Vec<Untested> {
         let mut entries = Vec::new();
         for (mut entry, runs) in self.listed().cloned() {
             file.clone_into(&mut entry.file);
@@ -58,7 +63,7 @@ impl UntestedRuns {
             }
             entries.push(entry);
         }
-        untested_section(&entries, UNTESTED_MAX, Locale::ENGLISH)
+        entries
     }
 
     /// The text of `untested.json`.

@@ -19,6 +19,24 @@ pub use {
     runs::{RunSource, first_run, first_run_in},
 };
 
+/// What only the other crates of swarm-sim use. Nothing here is promised to programs.
+#[doc(hidden)]
+pub mod internal {
+    use reports::internal::Report;
+
+    /// The title of the bundled page, and the element in which the player draws.
+    pub(crate) const TITLE: &str = "<title>swarm-sim</title>";
+    pub(crate) const PLAYER: &str = "<div id=\"app\">";
+
+    /// A page that opens on the report of a run, and has the player of that run. `run` is what [`reports::page_json`] returns.
+    #[must_use]
+    pub fn page_with_report(report: &Report, run: &str) -> String {
+        // The data of the run has no `<`, and so neither of these.
+        let page = crate::report(run).replacen(TITLE, &report.title_element(), 1);
+        page.replacen(PLAYER, &(report.beside_player() + PLAYER), 1)
+    }
+}
+
 /// The bundled page, with a place for its data.
 const PAGE: &str = include_str!("../assets/page.html");
 /// What stands in this place.
@@ -31,7 +49,7 @@ const PLAIN_MAX: usize = 1_000_000;
 /// The level of compression: a quick one.
 const LEVEL: u8 = 2;
 
-/// A page that shows one run. `run` is what [`reports::page_json`] returns.
+/// A page with only the player of one run. `run` is what [`reports::page_json`] returns.
 #[must_use]
 #[doc(hidden)]
 pub fn report(run: &str) -> String {
@@ -84,6 +102,11 @@ fn page(data: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_page_has_one_place_for_a_report_and_one_for_its_title() {
+        assert_eq!([internal::PLAYER, internal::TITLE].map(|place| PAGE.matches(place).count()), [1, 1]);
+    }
 
     #[test]
     fn what_users_write_cannot_leave_its_place() {

@@ -7,21 +7,24 @@ use sim_core::model::setup::SwarmPart;
 use sim_core::model::{Fact, FactRecord, HostId, ObjectId, Place, RaftRole};
 
 use super::Replay;
+use crate::incidents::Incident;
 use crate::page::json::{Json, Table, object};
-use crate::page::latency::SourceLatency;
 use crate::page::omitted::{shown_history, shown_tasks, with_omitted};
 use crate::page::rows::{NONE, id, number, time};
-use crate::page::summary::{SERVICES_MAX, summary};
 use crate::page::tasks::PHASES;
 use crate::page::{Indices, micros};
+use crate::summary::brief;
 use crate::words::{forgotten, omitted};
+
+/// The most services whose loss of data the summary names.
+const SERVICES_MAX: usize = 3;
 
 impl Replay<'_> {
     /// What the run cost the users of its services.
-    pub(in crate::page) fn summary(&self, latencies: &[SourceLatency<'_>]) -> Vec<String> {
+    pub(in crate::page) fn summary(&self, incidents: &[Incident]) -> Vec<String> {
         let data = self.data_troubles.iter().take(SERVICES_MAX).map(|(_, sentence)| sentence.clone());
         let lacks = forgotten(self.run.recording, self.locale).into_iter();
-        let summary = summary(self.run.recording, latencies, self.locale);
+        let summary = brief(self.run, incidents, self.locale);
         lacks.chain(data).chain(summary).chain(omitted(self.run.recording, self.locale)).collect()
     }
 

@@ -1,7 +1,10 @@
 //! The files of `--report`.
 use std::path::Path;
 
-use reports::internal::{ErrorBudget, HARM_CHART, harm_chart, needed_lookback, write_open_metrics_from};
+use reports::internal::{
+    ErrorBudget, HARM_CHART, Part, Report, Section, Topic, harm_chart, needed_lookback, report_for_page,
+    write_open_metrics_from,
+};
 use reports::locale::Locale;
 use reports::{CHARTS, PageView, Run, write_metrics_csv, write_metrics_json};
 use scenarios::runner::{self, RunOptions, RunOutcome};
@@ -21,6 +24,7 @@ const METRICS_JSON: &str = "metrics.json";
 const METRICS_CSV: &str = "metrics.csv";
 const OPEN_METRICS: &str = "metrics.txt";
 pub(super) const PAGE: &str = "report.html";
+const HARM_MEANING: &str = "How lost requests and downtime add up over the run.";
 
 /// The files that a report may write in this folder.
 pub(super) fn names(folder: &Path) -> Vec<String> {
@@ -32,11 +36,25 @@ pub(super) fn names(folder: &Path) -> Vec<String> {
         .collect()
 }
 
+/// What the page of a run opens on, without its charts.
+pub(super) fn document(run: &Run<'_>, findings: &Findings, locale: Locale) -> Report {
+    let mut report = report_for_page(run, &findings.remedies, findings.ties.line_in("", locale), locale);
+    report
+        .sections
+        .push(Section::new(Topic::Assumptions, findings.assumptions.iter().map(Part::plain).collect()));
+    if let Some(comparison) = &findings.comparison {
+        let parts = vec![Part::plain(comparison.verdict()), Part::Prose(comparison.notes(usize::MAX))];
+        report.sections.push(Section::new(Topic::Comparison, parts));
+    }
+    report
+}
+
+/// Adds all files to a transaction. The page has the document, the charts, and the player with its data.
 pub(super) fn write_files(
     transaction: &mut Transaction,
     folder: &Path,
     (scenario, run): (&Scenario, &Run<'_>),
-    page: &str,
+    (mut document, data): (Report, &str),
     start_time: Option<StartTime>,
 ) -> Result<(), CliError> {
     transaction.create_folder(folder)?;
@@ -45,7 +63,6 @@ pub(super) fn write_files(
         transaction.remove(path)?;
     }
     transaction.write_with(&folder.join(METRICS_JSON), |out| write_metrics_json(run, out))?;
-    transaction.write(&folder.join(PAGE), &viewer::report(page))?;
     transaction.write_with(&folder.join(METRICS_CSV), |out| write_metrics_csv(run.recording, out))?;
     let start = start_time.map_or(0, |start| start.unix_seconds(run.recording.ended));
     transaction
@@ -55,16 +72,23 @@ pub(super) fn write_files(
         output::print_remark(&format!("{OPEN_METRICS} has long steps: start Prometheus with {flag}"));
     }
     tables::write_files(transaction, folder, run.recording)?;
-    let charts = CHARTS.iter().map(|chart| (chart.file, chart.draw(run.recording, run.scenario)));
-    for (name, svg) in charts.chain([(HARM_CHART, harm_chart(run, &error_budgets(scenario)))]) {
+    let harm = (HARM_CHART, HARM_MEANING, harm_chart(run, &error_budgets(scenario)));
+    let others =
+        CHARTS.iter().map(|chart| (chart.file, chart.meaning, chart.draw(run.recording, run.scenario)));
+    let mut charts = Vec::new();
+    for (name, meaning, svg) in std::iter::once(harm).chain(others) {
         let file = folder.join(name);
         match svg {
-            Some(svg) => transaction.write(&file, &svg)?,
+            Some(svg) => {
+                transaction.write(&file, &svg)?;
+                charts.push(Part::Chart { meaning: meaning.to_owned(), svg });
+            }
             None if had_report => transaction.remove_chart(&file)?,
             None => {}
         }
     }
-    Ok(())
+    document.sections.push(Section::new(Topic::Charts, charts));
+    transaction.write(&folder.join(PAGE), &viewer::internal::page_with_report(&document, data))
 }
 
 /// What the objectives for the whole run allow each service.

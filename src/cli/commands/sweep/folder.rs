@@ -1,15 +1,17 @@
-//! The folder of a sweep: its lock, its manifest, and its tables and charts.
+//! The folder of a sweep: its lock, its manifest, and its page, tables and charts.
 use std::fs::{self, File, TryLockError};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
+use reports::internal::is_report_page;
 use scenarios::limits;
+use sweeps::internal::report_page;
 use sweeps::{Results, Runner, Summary, Sweep, SweepError, arrow, csv, distribution, heat_map, parquet};
 
 use super::shards;
 use crate::commands::storm;
 use crate::failure::CliError;
-use crate::files::{Transaction, is_temporary, read_regular};
+use crate::files::{Transaction, head, is_temporary, read_regular};
 use crate::output::quoted;
 use crate::{ExitStatus, output};
 
@@ -22,6 +24,7 @@ const PARQUET: &str = "runs.parquet";
 const ARROW: &str = "runs.arrow";
 const UNTESTED: &str = "untested.json";
 const SUMMARY: &str = "summary.csv";
+const PAGE: &str = "report.html";
 const DISTRIBUTION: &str = "distribution.svg";
 const HEAT_MAP: &str = "heat-map.svg";
 
@@ -137,7 +140,7 @@ impl Folder {
         self.path.join(RUNS)
     }
 
-    /// Removes the tables and charts of the previous sweep, so that they are not taken for those of the new runs.
+    /// Removes the page, tables and charts of the previous sweep, so that they are not taken for those of the new runs.
     pub(super) fn remove_tables(&self, transaction: &mut Transaction) -> Result<(), CliError> {
         let Some(previous) = &self.previous else { return Ok(()) };
         let summary = previous.storm_minutes().is_none().then_some([SUMMARY, UNTESTED]);
@@ -145,10 +148,18 @@ impl Folder {
             .into_iter()
             .chain(summary.into_iter().flatten())
             .try_for_each(|name| transaction.remove(&self.path.join(name)))?;
+        if self.has_own_page() {
+            transaction.remove(&self.path.join(PAGE))?;
+        }
         [DISTRIBUTION, HEAT_MAP].iter().try_for_each(|name| transaction.remove_chart(&self.path.join(name)))
     }
 
-    /// Adds the tables and charts to a transaction, commits it, and prints what they say.
+    /// True if a sweep has written the page in the folder. Earlier versions wrote none, so users may have taken its name.
+    fn has_own_page(&self) -> bool {
+        is_report_page(&head(&self.path.join(PAGE)))
+    }
+
+    /// Adds the page, tables and charts to a transaction, commits it, and prints what they say.
     pub(super) fn publish(
         &self,
         sweep: &Sweep,
@@ -178,8 +189,16 @@ impl Folder {
                 None => transaction.remove_chart(&self.path.join(name))?,
             }
         }
+        let page = self.path.join(PAGE);
+        let remark = if page.exists() && !self.has_own_page() {
+            format!("no report written: {} is not from a sweep", quoted(&page))
+        } else {
+            transaction.write(&page, &report_page(&summary))?;
+            format!("report written: open {} in a browser", page.display())
+        };
         transaction.commit()?;
         output::print_plain(&summary.text())?;
+        output::print_remark(&remark);
         output::print_remark(&format!("All runs, tables and charts are in {}", quoted(&self.path)));
         if is_strict && !results.untested.is_empty() {
             return Ok(ExitStatus::Failed);

@@ -1,6 +1,7 @@
 //! The answer of a sweep in a few sentences: whether all is well, and which combinations do best and worst.
 
-use reports::counted;
+use reports::internal::{self, Part};
+use reports::{Tone, counted};
 use sim_core::internal::SortIndirect;
 use sim_core::kernel::SortedSet;
 
@@ -17,9 +18,11 @@ const PASS_RATE_TOLERANCE: f64 = 0.05;
 
 impl Summary {
     /// The answer: the given verdict, the ranking of the runs in `ranked`, and which combinations pass or harm data.
-    pub(super) fn answer(&self, verdict: String, ranked: &Summary) -> String {
-        let Some([best, worst]) = ranked.extremes else { return "There are no runs.".to_owned() };
-        let mut lines = vec![verdict];
+    pub(super) fn answer(&self, verdict: String, ranked: &Summary) -> Vec<Part> {
+        let Some([best, worst]) = ranked.extremes else { return vec![Part::plain("There are no runs.")] };
+        let verdict =
+            internal::Verdict { tone: self.verdict_tone(), word: None, text: verdict, remarks: Vec::new() };
+        let mut lines = vec![Part::Verdict(verdict)];
         if ranked.best().is_some() {
             let availability = ranked.mean(&ranked.cells[best], &ranked.headline.availability);
             // Where a service is never available or data is harmed, the least harmful setting is still no good one.
@@ -31,11 +34,24 @@ impl Summary {
                 worst,
             ));
         } else if self.cells.len() > 1 {
-            lines.push(ranked.why_unranked(best));
+            lines.extend(ranked.why_unranked(best));
         }
-        lines.extend(self.passing_line());
-        lines.extend(self.data_lines(best));
-        lines.join("\n")
+        lines.extend(self.passing_line().map(Part::plain));
+        lines.extend(self.data_lines(best).into_iter().map(|line| Part::Line(Tone::Bad, line)));
+        lines
+    }
+
+    /// Good if every run meets the expectations, however ties are broken, and bad if none does. Otherwise the words have to decide.
+    fn verdict_tone(&self) -> Tone {
+        let seeded = self.random_ties.iter().flat_map(|random| &random.summary.cells);
+        let rates: Vec<f64> = self.cells.iter().chain(seeded).map(|cell| cell.passed.part).collect();
+        if self.has_pass_rate() && rates.iter().all(|rate| *rate >= 1.0) {
+            Tone::Good
+        } else if rates.iter().all(|rate| *rate <= 0.0) {
+            Tone::Bad
+        } else {
+            Tone::Plain
+        }
     }
 
     /// The index of the best combination, if it is significantly better than the worst.
@@ -87,7 +103,7 @@ impl Summary {
     }
 
     /// The lines about the best and the worst combination, which differ significantly.
-    fn extremes_lines(&self, best_label: &str, best: usize, worst: usize) -> Vec<String> {
+    fn extremes_lines(&self, best_label: &'static str, best: usize, worst: usize) -> Vec<Part> {
         let deciding = if let Verdict::Better(advantage) = self.ranking.verdict(best, worst) {
             Some(advantage)
         } else {
@@ -102,9 +118,11 @@ impl Summary {
                 Metric::from_key(key).is_relevant_difference(best.value, worst.value)
             })
         });
-        let line = |label: &str, cell: &Cell, equals: &[usize], side: usize| {
+        let line = |label: &'static str, cell: &Cell, equals: &[usize], side: usize| {
             let deciding = deciding.map(|advantage| (advantage.metric, advantage.means[side]));
-            format!("{label} {}: {}", cell.name_with(equals.len()), self.describe(cell, latency, deciding))
+            let text =
+                format!("{}: {}", cell.name_with(equals.len()), self.describe(cell, latency, deciding));
+            Part::Labelled { label, text }
         };
         let mut lines = vec![
             line(best_label, &self.cells[best], &as_good, 0),
@@ -112,11 +130,15 @@ impl Summary {
         ];
         if !as_good.is_empty() {
             let cells: Vec<&Cell> = as_good.iter().map(|cell| &self.cells[*cell]).collect();
-            lines.push(format!("Not significantly worse than the best: {}.", alternatives(&cells)));
+            lines.push(Part::plain(format!(
+                "Not significantly worse than the best: {}.",
+                alternatives(&cells)
+            )));
         }
         if self.cells[best].runs < MIN_SAMPLES && !deciding.is_some_and(|lead| lead.metric.is_data_harm()) {
-            lines
-                .push(format!("This may be chance: a significance test needs at least {MIN_SAMPLES} seeds."));
+            lines.push(Part::plain(format!(
+                "This may be chance: a significance test needs at least {MIN_SAMPLES} seeds."
+            )));
         }
         lines
     }
@@ -153,19 +175,26 @@ impl Summary {
     }
 
     /// Why no combination is called better than another. `favourite` has the best means.
-    fn why_unranked(&self, favourite: usize) -> String {
+    fn why_unranked(&self, favourite: usize) -> Vec<Part> {
         if self.headline.is_outdated {
-            return OUTDATED.to_owned();
+            return vec![Part::plain(OUTDATED)];
         }
         let mut has_doubts = false;
         let mut has_other_pass_rate = false;
         for (index, cell) in self.cells.iter().enumerate() {
             match self.ranking.verdict(favourite, index) {
                 Verdict::TradeOff(advantages) => {
-                    let [first, second] = advantages.map(|advantage| {
-                        format!("{}: {}", self.cells[advantage.winner].name(), advantage.phrase())
+                    let sides = advantages.map(|advantage| {
+                        Part::plain(format!(
+                            "{}: {}",
+                            self.cells[advantage.winner].name(),
+                            advantage.phrase()
+                        ))
                     });
-                    return format!("No combination is best in every respect.\n  {first}\n  {second}");
+                    return vec![
+                        Part::plain("No combination is best in every respect."),
+                        Part::Nested(sides.into()),
+                    ];
                 }
                 Verdict::Better(_) | Verdict::TooFewRuns => has_doubts = true,
                 Verdict::Similar => {}
@@ -180,11 +209,11 @@ impl Summary {
         } else if !self.undetected().is_empty() {
             "with some, the loss of a node is not noticed before the end"
         } else if self.never_served.is_empty() && self.data_harms.is_empty() {
-            return "The combinations do about equally well.".to_owned();
+            return vec![Part::plain("The combinations do about equally well.")];
         } else {
             "they do about equally badly"
         };
-        format!("The combinations cannot be ranked: {reason}.")
+        vec![Part::plain(format!("The combinations cannot be ranked: {reason}."))]
     }
 
     /// How many runs or combinations meet all expectations.
@@ -245,7 +274,9 @@ mod tests {
             .flat_map(|seed| (0..values).map(move |x| (seed, x)))
             .map(|(seed, x)| row(seed, x))
             .collect();
-        Summary::new(&sweep, &rows).answer_with_ties()
+        let answer =
+            internal::Section::new(internal::Topic::Verdict, Summary::new(&sweep, &rows).answer_with_ties());
+        internal::sections_text(&[answer], reports::locale::Locale::ENGLISH).to_string().trim_end().to_owned()
     }
 
     #[test]

@@ -2,6 +2,7 @@
 use std::collections::BTreeMap;
 
 use reports::counted;
+use reports::internal::Part;
 use sim_core::kernel::SortedSet;
 
 use super::Summary;
@@ -90,7 +91,7 @@ fn changed_means(metric: Metric<'_>, pairs: &[(f64, f64)], tests: usize) -> Opti
 
 impl Summary {
     /// The answer. Its first line and its ranking are those with random ties, where these differ.
-    pub(crate) fn answer_with_ties(&self) -> String {
+    pub(crate) fn answer_with_ties(&self) -> Vec<Part> {
         let Some(random) = &self.random_ties else { return self.answer(self.verdict(), self) };
         let verdict = random.first_line(self);
         // What harms data is not recommended, however well it does with random ties.
@@ -104,12 +105,12 @@ impl Summary {
         if may_harm_data || !changes_ranking {
             return self.answer(verdict, self);
         }
-        let mut lines = vec![self.answer(verdict, &random.summary)];
-        lines.push(
-            "The ranking uses random ties, as in a real swarm. The table breaks ties by ID.".to_owned(),
-        );
-        lines.extend(luck);
-        lines.join("\n")
+        let mut lines = self.answer(verdict, &random.summary);
+        lines.push(Part::plain(
+            "The ranking uses random ties, as in a real swarm. The table breaks ties by ID.",
+        ));
+        lines.extend(luck.map(Part::plain));
+        lines
     }
 
     /// The number of runs, and the proportion of them that passes.

@@ -7,6 +7,7 @@ import type { PageData, RunData } from './data';
 import { diagnosis, Diagnosis } from './Diagnosis';
 import { anotherSeed, busy, EARLIER_PLAYGROUND, engine, hasFiles, isTrusted, library, load, PLAYGROUND, problem, resetTyped, resume, revise, scenario, session, speak, typedLines } from './engine';
 import { left, placeOf } from './left';
+import { hasReport } from './report';
 import { Run } from './run';
 import { dark, isStoryOpen, mission, other, turn, veil, view, views } from './state';
 import { plain } from './terminal/input';
@@ -227,6 +228,7 @@ export function Header({ shown }: { shown: Run }) {
       </p>
       <Tabs />
       <div class="tools" onFocusOut={close}>
+        {hasReport && <a href="#">{t('page-report')}</a>}
         {diagnosis.value && <Diagnosis />}
         {library.value && (
           <button class="missions" aria-pressed={mission.value !== null} onClick={() => (mission.value = mission.value === null ? '' : null)}>

@@ -68,6 +68,11 @@ export function Track({ run, system = run.data.kubernetes && SYSTEMS.swarm, name
   );
 }
 
+/** How far a bar may reach beyond its plot, in percent. Browsers do not draw one that begins millions of pixels away. */
+const OVERHANG = 10;
+
+/** The place of a bar on the axis. */
 export function span(from: number, to: number): { left: string; width: string } {
-  return { left: `${percent(from)}%`, width: `${percent(to) - percent(from)}%` };
+  const clamped = (time: number): number => Math.max(-OVERHANG, Math.min(100 + OVERHANG, percent(time)));
+  return { left: `${clamped(from)}%`, width: `${clamped(to) - clamped(from)}%` };
 }

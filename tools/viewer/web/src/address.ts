@@ -4,8 +4,9 @@
  */
 import { batch, effect, signal } from '@preact/signals';
 import { type Base, EARLIER_PLAYGROUND, engine, isServed, isTrusted, load, PLAYGROUND, problem, refresh, type Session, session, type Typed } from './engine';
+import { isReportShown } from './report';
 import type { Run } from './run';
-import { firstView, isEssay, jump, mission, now, picked, run, view, views, zoomToStory } from './state';
+import { firstView, isEssay, jump, mission, now, openIncident, picked, run, view, views, zoomToStory } from './state';
 import { language, spoken, t } from './words';
 
 /** The most characters that a link may have after its `#`. */
@@ -95,7 +96,7 @@ let isReading = true;
 let known = '';
 
 async function write(): Promise<void> {
-  if (isReading || !run.value || refused.value) return;
+  if (isReading || isReportShown.value || !run.value || refused.value) return;
   const number = ++writes;
   const kept: Kept | null = session.value && { session: session.value, isTrusted: isTrusted.value, isFirst: session.value.base === first };
   const text = (await address()) ?? moment();
@@ -115,13 +116,14 @@ async function sessionIn(keys: URLSearchParams, otherwise: Base): Promise<Sessio
   return { base: isEarlier ? { name: EARLIER_PLAYGROUND } : base, seed: seed ? Number(seed) : undefined, typed };
 }
 
-/** Goes to a moment, and selects what has a name. */
-function goTo(place: string): void {
+/** Goes to a moment, and selects what has a name. With `until`, the axis shows the time from that moment to this one. */
+function goTo(place: string, until: number): void {
   const [time = '', ...rest] = place.split('/');
   const shown = run.value;
   if (!shown) return;
   if (time && Number.isFinite(Number(time))) jump(Math.round(Number(time) * 1e6));
-  if (!isServed.value) zoomToStory();
+  if (Number.isFinite(until)) openIncident(now.value, until);
+  else if (!isServed.value) zoomToStory();
   picked.value = subjectNamed(shown, new URLSearchParams(`name=${rest.join('/')}`).get('name'), now.value);
 }
 
@@ -171,6 +173,7 @@ async function restore(keys: URLSearchParams, start: Base, isStale: boolean): Pr
 
 /** Shows what the address says. */
 async function read(): Promise<void> {
+  if (isReportShown.value) return;
   isReading = true;
   writes++;
   known = location.hash;
@@ -188,7 +191,7 @@ async function read(): Promise<void> {
   else if (isStale) await refresh();
   // The lines of the link may have asked for Kubernetes.
   if (run.value?.data.kubernetes) chooseView();
-  goTo(place);
+  goTo(place, parseFloat(keys.get('until') ?? '') * 1e6);
   if (first) mission.value = keys.get('mission');
   isReading = false;
   void write();

@@ -14,6 +14,7 @@ import { comparedAt, Comparison } from './kubernetes/Comparison';
 import { SYSTEMS } from './kubernetes/data';
 import { MissionPanel, Turns } from './missions/Missions';
 import { openFile } from './missions/play';
+import { isReportShown, startPlayerOnDemand } from './report';
 import { Run } from './run';
 import { Side } from './Side';
 import { dark, dock, faster, headline, hop, isEssay, isStoryOpen, jump, mission, now, other, picked, play, playing, run, seconds, show, titleOf, turn, view, views, zoom } from './state';
@@ -48,6 +49,7 @@ function Headline({ of, title }: { of: Run; title?: string }) {
 }
 
 function App() {
+  if (isReportShown.value) return null;
   return isEssay.value ? <Essay /> : <Playground />;
 }
 
@@ -119,7 +121,7 @@ addEventListener('keydown', (event) => {
   const target = event.target as HTMLElement;
   const isTyping = /^(INPUT|SELECT|TEXTAREA)$/.test(target.tagName) || target.closest('dialog') !== null;
   const handler = KEY_HANDLERS[event.key];
-  if (!handler || isEssay.value || isTyping || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
+  if (!handler || isEssay.value || isReportShown.value || isTyping || event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
   if (event.key === ' ' && /^(BUTTON|SUMMARY)$/.test(target.tagName)) return;
   event.preventDefault();
   handler(event);
@@ -152,5 +154,5 @@ async function start(data: PageData): Promise<void> {
   }
 }
 
-void start(DATA);
+startPlayerOnDemand(() => void start(DATA));
 render(<App />, document.getElementById('app') ?? document.body);

@@ -2,7 +2,7 @@
 import axe from 'axe-core';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { enter, openPage, report, serve, settled, startBrowser } from './program';
+import { enter, openPage, player, serve, settled, startBrowser } from './program';
 
 let browser: Browser;
 let served: { address: string; stop: () => void };
@@ -58,15 +58,15 @@ test('on a phone, what is wanted, recorded and real is in sight together', async
   await expect.poll(() => lastTile.evaluate(isUncovered)).toBe(true);
 });
 
-test('a report', async () => {
-  const { page } = await openPage(browser, report('drain-for-maintenance'));
+test('the player of a report', async () => {
+  const { page } = await openPage(browser, player('drain-for-maintenance'));
   await page.keyboard.press('End');
   await page.keyboard.press('t');
   expect(await findings(page)).toEqual([]);
 });
 
 test.each(SCREENS)('a comparison with Kubernetes at $viewport.width pixels', async (screen) => {
-  const { page, errors } = await openPage(browser, report('kubernetes-node-dies', '--also', 'kubernetes', '--lang', screen.locale), screen);
+  const { page, errors } = await openPage(browser, player('kubernetes-node-dies', '--also', 'kubernetes', '--lang', screen.locale), screen);
   await page.locator('.comparison').waitFor();
   expect(await findings(page)).toEqual([]);
   expect(errors).toEqual([]);

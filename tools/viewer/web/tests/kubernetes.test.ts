@@ -2,7 +2,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openPage, report, startBrowser } from './program';
+import { openPage, player, report, startBrowser } from './program';
 
 const ALSO = ['--also', 'kubernetes'];
 
@@ -15,7 +15,7 @@ afterAll(() => browser.close());
 const tips = (page: Page, selector: string): Promise<string[]> => page.locator(selector).evaluateAll((all) => all.map((one) => (one as HTMLElement).title));
 
 test('both systems are on one clock, up to the end of the comparison', async () => {
-  const { page, errors } = await openPage(browser, report('kubernetes-node-dies', ...ALSO), { viewport: { width: 1366, height: 680 } });
+  const { page, errors } = await openPage(browser, player('kubernetes-node-dies', ...ALSO), { viewport: { width: 1366, height: 680 } });
   const sentence = page.locator('.now span');
   expect(await sentence.textContent()).toBe('Replicas that serve: 4 of 6 under Swarm, 4 of 6 under Kubernetes.');
   expect(await page.locator('.track b').allTextContents()).toEqual(['users Swarm', 'users Kubernetes', 'web Swarm', 'web Kubernetes', 'Hosts Swarm', 'Nodes Kubernetes']);
@@ -46,7 +46,7 @@ test('the other files stay those of the scenario, and a plain report has no comp
 });
 
 test('a worker behind a cut zone is Down, and a job has its track before it succeeds', async () => {
-  const zones = await openPage(browser, report('zone-partition', ...ALSO));
+  const zones = await openPage(browser, player('zone-partition', ...ALSO));
   await zones.page.locator('.comparison').waitFor();
   expect(await tips(zones.page, '.reign.out')).toContainEqual(expect.stringMatching(/^w1: Down, from /));
   const jobs = await openPage(browser, `${report('replicated-job', ...ALSO)}#125`);
@@ -55,7 +55,7 @@ test('a worker behind a cut zone is Down, and a job has its track before it succ
 });
 
 test('its labels are in Korean too', async () => {
-  const { page, errors } = await openPage(browser, report('kubernetes-never-healthy', ...ALSO, '--lang', 'ko'));
+  const { page, errors } = await openPage(browser, player('kubernetes-never-healthy', ...ALSO, '--lang', 'ko'));
   expect(await page.getByRole('row', { name: '업데이트 시간' }).textContent()).toBe('web: 업데이트 시간일시 중지됨끝까지 안 됨');
   expect(errors).toEqual([]);
 });
@@ -63,7 +63,7 @@ test('its labels are in Korean too', async () => {
 test('ten thousand pods are an area, and add little to the report', async () => {
   const timeline = '[ { at: 0s, docker: "service create --detach --name web --replicas 10000 web:1" }, { at: 30s, fault: { crash: worker-1 } } ]';
   const text = `name: many\ncluster: { managers: 1, workers: 100 }\ntimeline: ${timeline}\nuntil: 60s\n`;
-  const address = report(text, ...ALSO);
+  const address = player(text, ...ALSO);
   expect(statSync(new URL(address)).size).toBeLessThan(1_500_000);
   const { page, errors } = await openPage(browser, address);
   const track = page.locator('.track', { hasText: 'web Kubernetes' });

@@ -1,4 +1,4 @@
-/** The latency track, and what the summary says about slow answers. */
+/** The latency track, and what the report says about slow answers. */
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { enter, openPage, report, serve, startBrowser } from './program';
@@ -22,8 +22,8 @@ until: 60s
 `;
 
 test.for([
-  { locale: 'en', name: 'users latency', none: 'no answers', summary: /stuck still had no serving replica.*rose from 100 ms to 500 ms/ },
-  { locale: 'ko', name: 'users 응답 시간', none: '응답 없음', summary: /stuck 서비스.*100 ms에서 500 ms까지/ },
+  { locale: 'en', name: 'users latency', none: 'no answers', summary: /stuck never began to serve.*from 100 ms to 500 ms/s },
+  { locale: 'ko', name: 'users 응답 시간', none: '응답 없음', summary: /stuck.*100 ms에서 500 ms/s },
 ])('latency follows the clock, as text too: $locale', async ({ locale, name, none, summary }) => {
   const { page, errors } = await openPage(browser, `${report(SLOWER, '--lang', locale)}#10`, { locale });
   const track = page.locator('.track', { hasText: name });
@@ -32,7 +32,8 @@ test.for([
   expect(await track.locator('em.harm').textContent()).toBe('p99 500 ms');
   await page.keyboard.press('End');
   expect(await track.locator('small').textContent()).toBe(none);
-  expect(await page.locator('.summary').textContent()).toMatch(summary);
+  await page.locator('.tools > a').click();
+  expect(await page.locator('.r-incidents').textContent()).toMatch(summary);
   expect(errors).toEqual([]);
 });
 

@@ -1,8 +1,8 @@
-/** The page in a real browser: a report. */
+/** The page in a real browser: the player of a report. */
 import { statSync } from 'node:fs';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { openPage, report, startBrowser } from './program';
+import { openPage, player, report, startBrowser } from './program';
 
 let browser: Browser;
 beforeAll(async () => {
@@ -10,8 +10,8 @@ beforeAll(async () => {
 });
 afterAll(() => browser.close());
 
-test('a report opens where it becomes interesting, and slides through time', async () => {
-  const { page, errors } = await openPage(browser, report('worker-failure'));
+test('the player opens where it becomes interesting, and slides through time', async () => {
+  const { page, errors } = await openPage(browser, player('worker-failure'));
   const sentence = page.locator('.now span');
   expect(await sentence.textContent()).toBe('5 of 6 tasks of web are running. No manager has noticed yet.');
   expect(await page.locator('.tile.lost').textContent()).toBe('web.5');
@@ -25,7 +25,7 @@ test('a report opens where it becomes interesting, and slides through time', asy
 });
 
 test('buttons step to events and failures, and play', async () => {
-  const { page, errors } = await openPage(browser, report('worker-failure'));
+  const { page, errors } = await openPage(browser, player('worker-failure'));
   const time = page.locator('.now time');
   await page.keyboard.press('Home');
   await page.getByRole('button', { name: 'Next failure' }).click();
@@ -69,13 +69,13 @@ test('calls are no requests of users, and no port is open to a host without powe
   const { page } = await openPage(browser, `${report('shop')}#240.002&view=network`);
   await page.locator('.net-ports').waitFor();
   expect(await page.locator('.now span').textContent()).toMatch(/1 other service has lost a task\. 10 of 10 requests failed/);
-  expect(await page.locator('.summary').textContent()).toMatch(/ of 2,?900 requests were answered in time \(696 failed/);
+  expect(await page.locator('.summary').textContent()).toMatch(/shop_proxy was available for 76 % of requests\. The worst of 2 incidents: users saw an outage of 65\.8 s/);
   expect(await page.locator('.net-unpowered').textContent()).toBe('w1 no power–––');
   expect(await page.locator('.net-links h2').textContent()).not.toContain('no faults');
 });
 
 test('the leader track shows each leader with its term', async () => {
-  const { page, errors } = await openPage(browser, report('leader-crash'));
+  const { page, errors } = await openPage(browser, player('leader-crash'));
   expect(await page.locator('.reign').allTextContents()).toEqual(['m1, term 2', 'm3, term 3']);
   expect(errors).toEqual([]);
 });
@@ -96,7 +96,7 @@ test('a job that runs again counts from zero', async () => {
 test('what users write stays text', async () => {
   const evil = '<img src=x onerror=alert(1)>';
   const text = `name: mine\nabout: "</script><script>alert(2)</script>"\ncluster: { managers: 1 }\ntimeline:\n  - { at: 1s, note: "${evil}" }\n`;
-  const { page, errors } = await openPage(browser, report(text));
+  const { page, errors } = await openPage(browser, player(text));
   expect(await page.locator('.event').allTextContents()).toContain(`1.0${evil}`);
   expect(await page.locator('.about').textContent()).toBe('</script><script>alert(2)</script>');
   expect(await page.locator('img').count()).toBe(0);
@@ -112,7 +112,7 @@ test('hosts stand under the role that they have at the moment', async () => {
     '{ at: 60s, on: b, docker: "swarm leave" }',
   ];
   const address = report(`name: roles\ncluster: { start: empty, managers: [a], workers: [b, c] }\ntimeline: [ ${timeline.join(', ')} ]\nuntil: 90s\n`);
-  const { page, errors } = await openPage(browser, address);
+  const { page, errors } = await openPage(browser, `${address}#0`);
   const at = async (time: number): Promise<string> => {
     await page.goto(`${address}#${time}`);
     await page.getByText(`${time}.0 s`, { exact: true }).waitFor();
@@ -146,7 +146,7 @@ test('an update shows versions, and services have tracks only while they exist',
 
 test('a report without a fault opens on running tasks, and shows its commands', async () => {
   const text = 'name: calm\ncluster: { managers: 1 }\ntimeline: [ { at: 0s, docker: ["service create --name web --replicas 2 nginx"] } ]\nuntil: 30s\n';
-  const { page, errors } = await openPage(browser, report(text));
+  const { page, errors } = await openPage(browser, player(text));
   expect(await page.locator('.tile.runs').count()).toBe(2);
   await page.keyboard.press('End');
   await page.getByRole('button', { name: /^Commands/ }).click();
@@ -155,7 +155,7 @@ test('a report without a fault opens on running tasks, and shows its commands', 
 });
 
 test('a hundred hosts have names, and are one stop of the Tab key', { timeout: 90_000 }, async () => {
-  const address = report('hundred-nodes');
+  const address = player('hundred-nodes');
   expect(statSync(new URL(address)).size).toBeLessThan(1_500_000);
   const { page, errors } = await openPage(browser, address);
   await page.getByText('worker-97', { exact: true }).waitFor();

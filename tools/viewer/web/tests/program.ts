@@ -73,6 +73,11 @@ export function report(scenario: string, ...flags: string[]): string {
   return `file://${target}/report.html`;
 }
 
+/** The address of the player in that report, which opens where the run becomes interesting. */
+export function player(scenario: string, ...flags: string[]): string {
+  return `${report(scenario, ...flags)}#player`;
+}
+
 /** Serves the page of `swarm-sim open` with these arguments until `stop` is called. */
 export async function serve(...words: string[]): Promise<{ address: string; stop: () => void }> {
   const child = spawn(program, ['open', ...words, '--no-browser'], { cwd: tmpdir(), env: { ...process.env, LC_ALL: 'C' } });
