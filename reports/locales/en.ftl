@@ -780,7 +780,7 @@ summary-incident = { $count ->
     [one] The only incident: { $cost }.
    *[other] The worst of { $count } incidents: { $cost }.
     }
-summary-recovery = { $recovery }.
+summary-recovery = Longest recovery: { $recovery }.
 
 ## The page: the headline
 
@@ -1319,6 +1319,7 @@ report-summary = Summary
 report-results = Results
 report-failures = Failed expectations
 report-comparison = Compared with Kubernetes
+report-only-swarm = The rest of this report is about Swarm. The player shows both systems.
 report-services = Services
 report-incidents = Incidents and recoveries
 report-charts = Charts
@@ -2575,7 +2576,7 @@ seen-no-data-yet = none yet
 ## What a run has not tested
 
 untested-section = Not tested
-untested-none = No input was found to be without effect, and no expectation to have passed without evidence.
+untested-none = Nothing was found: no input without effect, and no expectation that passed without evidence.
 untested-count = { $count ->
     [one] 1 item was not tested
    *[other] { $count } items were not tested

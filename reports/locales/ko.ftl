@@ -414,7 +414,7 @@ host-listed = 목록에는 { $seen }
 summary-data = { $verdict }.
 summary-availability = { $name } 서비스의 가용성은 { $share }입니다.
 summary-incident = 장애 { $count }건 중 가장 심한 것: { $cost }.
-summary-recovery = { $recovery }.
+summary-recovery = 가장 긴 복구: { $recovery }.
 
 ## The page: the headline
 
@@ -809,6 +809,7 @@ report-summary = 요약
 report-results = 결과
 report-failures = 충족되지 않은 기대 조건
 report-comparison = Kubernetes와 비교
+report-only-swarm = 이 보고서의 나머지는 Swarm에 관한 내용입니다. 재생 화면은 두 시스템을 모두 보여 줍니다.
 report-services = 서비스
 report-incidents = 장애와 복구
 report-charts = 차트

@@ -9,7 +9,7 @@ use sim_core::internal::obstacles::{
 use sim_core::kernel::SimDuration;
 use sim_core::{Recording, Store};
 
-use crate::document::report::RecoveryEntry;
+use crate::document::report::{RecoveryEntry, Segment};
 use crate::locale::Locale;
 use crate::say;
 use crate::setbacks::stuck_at;
@@ -41,7 +41,7 @@ impl ObstacleWords<'_> {
             service: recovery.service.clone(),
             period: recovery.period.clone(),
             heading: recovery_heading(recovery, self.recording, is_dated, self.locale),
-            breakdown: worded_parts(&recovery.breakdown, self.locale),
+            breakdown: segments(&recovery.breakdown, self.locale),
         }
     }
 
@@ -135,14 +135,15 @@ pub fn obstacle_label(kind: ObstacleKind, locale: Locale) -> String {
 /// `10.5 s until the loss was noticed, 5.0 s restart delay, 0.4 s start`
 #[must_use]
 pub fn breakdown_text(breakdown: &Breakdown, locale: Locale) -> String {
-    let parts: Vec<String> = worded_parts(breakdown, locale).into_iter().map(|(_, words)| words).collect();
+    let parts: Vec<String> = segments(breakdown, locale).into_iter().map(|segment| segment.words).collect();
     parts.join(", ")
 }
 
 /// The time and the words of each part that is long enough to be named.
-fn worded_parts(breakdown: &Breakdown, locale: Locale) -> Vec<(SimDuration, String)> {
-    if let [ObstacleTime { kind: ObstacleKind::Undetected, time, .. }] = breakdown.parts[..] {
-        return vec![(time, say!(locale, "obstacle-never-noticed", time = tenths(time, locale)))];
+fn segments(breakdown: &Breakdown, locale: Locale) -> Vec<Segment> {
+    if let [ObstacleTime { kind: kind @ ObstacleKind::Undetected, time, .. }] = breakdown.parts[..] {
+        let words = say!(locale, "obstacle-never-noticed", time = tenths(time, locale));
+        return vec![Segment { kind, time, words }];
     }
     let mut parts = Vec::new();
     for part in shown_parts(breakdown) {
@@ -150,7 +151,7 @@ fn worded_parts(breakdown: &Breakdown, locale: Locale) -> Vec<(SimDuration, Stri
             say!(locale, &format!("obstacle-{}.time", part.kind.name()), time = tenths(part.time, locale));
         let words = filter_name(part)
             .map_or_else(|| text.clone(), |filter| say!(locale, "obstacle-filter", text, filter));
-        parts.push((part.time, words));
+        parts.push(Segment { kind: part.kind, time: part.time, words });
     }
     parts
 }

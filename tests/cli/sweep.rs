@@ -36,7 +36,8 @@ fn a_sweep_gives_the_same_results_however_it_is_run() {
 
     let whole = with(&["--out", "whole", "--jobs", "1"]);
     assert!(whole.stdout.contains("order=start-first"), "{}{}", whole.stdout, whole.stderr);
-    let results = ["runs.jsonl", "runs.csv", "summary.csv", "distribution.svg", "heat-map.svg", "report.html"];
+    let results =
+        ["runs.jsonl", "runs.csv", "summary.csv", "distribution.svg", "heat-map.svg", "report.html"];
 
     // It was interrupted in the middle of a line.
     fs::create_dir(folder.join("halved")).expect("the folder is new");

@@ -16,7 +16,7 @@ use super::steps::{corners, value_at};
 
 pub(super) const KIND: ChartKind = ChartKind {
     file: "tasks.svg",
-    meaning: "Tasks of each service that are desired, alive and listed as running, with faults and leader changes.",
+    meaning: "Tasks of each service that are desired, alive and listed as running, with faults, deployments and leader changes.",
     draw: |recording, scenario| Some(build(recording).draw(recording, scenario)),
 };
 

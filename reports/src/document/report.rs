@@ -7,6 +7,7 @@ mod terminal;
 
 use std::ops::Range;
 
+use sim_core::internal::obstacles::ObstacleKind;
 use sim_core::kernel::{SimDuration, SimTime};
 
 pub use self::html::is_report_page;
@@ -211,14 +212,22 @@ pub struct RecoveryEntry {
     pub(crate) period: Range<SimTime>,
     /// `web healed in 15.9 s`
     pub(crate) heading: String,
-    /// The time of each obstacle, with its words: `5.0 s restart delay`.
-    pub(crate) breakdown: Vec<(SimDuration, String)>,
+    pub(crate) breakdown: Vec<Segment>,
+}
+
+/// The time of a recovery that went to one kind of obstacle.
+#[derive(Clone, Debug)]
+pub(crate) struct Segment {
+    pub(crate) kind: ObstacleKind,
+    pub(crate) time: SimDuration,
+    /// `5.0 s restart delay`
+    pub(crate) words: String,
 }
 
 impl RecoveryEntry {
     /// `web healed in 15.9 s: 10.5 s until the loss was noticed, 5.0 s restart delay, 0.4 s start`
     pub(crate) fn sentence(&self) -> String {
-        let parts: Vec<&str> = self.breakdown.iter().map(|(_, words)| words.as_str()).collect();
+        let parts: Vec<&str> = self.breakdown.iter().map(|segment| segment.words.as_str()).collect();
         format!("{}: {}", self.heading, parts.join(", "))
     }
 }

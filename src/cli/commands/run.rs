@@ -114,7 +114,17 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
         &scenario,
         &info,
         &outcome,
-        &Findings { raft, page, remedies, ties, comparison, extended, explained_task, assumptions },
+        &Findings {
+            raft,
+            page,
+            remedies,
+            ties,
+            comparison,
+            extended,
+            explained_task,
+            assumptions,
+            is_year: source.year.is_some(),
+        },
         files,
     )?;
     let passed = outcome.passed() && !UntestedList::of(&outcome.recording).fails();
@@ -215,6 +225,8 @@ struct Findings {
     explained_task: Option<String>,
     /// What was assumed about a stack or a dump. Empty without `--report`.
     assumptions: Vec<String>,
+    /// True for the year of a stack or a dump, whose description is made of its assumptions.
+    is_year: bool,
 }
 
 /// Adds the remaining outputs to `files`, commits them, and prints the result.

@@ -3,8 +3,9 @@ mod incidents;
 mod tables;
 
 use sim_core::internal::SortIndirect;
+use sim_core::internal::obstacles::ObstacleKind;
 
-use super::{Figure, Part, Report, Section, Topic, Verdict};
+use super::{Figure, Part, RecoveryEntry, Report, Section, Topic, Verdict};
 use crate::document::Block;
 use crate::document::html::{self, escape};
 use crate::locale::Locale;
@@ -52,7 +53,12 @@ impl Report {
     }
 
     fn html(&self, has_player: bool) -> String {
-        let mut writer = Writer { html: String::new(), locale: self.locale, shown_recoveries: Vec::new() };
+        let mut writer = Writer {
+            html: String::new(),
+            locale: self.locale,
+            shown_recoveries: Vec::new(),
+            obstacles: Vec::new(),
+        };
         writer.header(self, has_player);
         let mut sections: Vec<&Section> = self.sections.iter().collect();
         sections.retain(|section| section.parts.iter().any(is_visible));
@@ -114,7 +120,9 @@ struct Writer<'a> {
     html: String,
     locale: Locale,
     /// The recoveries that incidents have shown.
-    shown_recoveries: Vec<&'a super::RecoveryEntry>,
+    shown_recoveries: Vec<&'a RecoveryEntry>,
+    /// The kinds of obstacle in the order in which bars have shown them, which decides their colours.
+    obstacles: Vec<ObstacleKind>,
 }
 
 impl<'a> Writer<'a> {
@@ -127,7 +135,7 @@ impl<'a> Writer<'a> {
         }
         self.html += "</div>\n";
         if !report.about.is_empty() {
-            self.html += &format!("<p class=\"r-about\">{}</p>\n", escape(&report.about));
+            self.html += &format!("<p class=\"r-about\">{}</p>\n", sentences(&report.about));
         }
     }
 

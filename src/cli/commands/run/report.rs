@@ -6,7 +6,7 @@ use reports::internal::{
     write_open_metrics_from,
 };
 use reports::locale::Locale;
-use reports::{CHARTS, PageView, Run, write_metrics_csv, write_metrics_json};
+use reports::{CHARTS, PageView, Run, say, write_metrics_csv, write_metrics_json};
 use scenarios::runner::{self, RunOptions, RunOutcome};
 use scenarios::{ExpectationSubject, Objective, Scenario, When};
 use sim_core::kernel::SimTime;
@@ -42,8 +42,15 @@ pub(super) fn document(run: &Run<'_>, findings: &Findings, locale: Locale) -> Re
     report
         .sections
         .push(Section::new(Topic::Assumptions, findings.assumptions.iter().map(Part::plain).collect()));
+    if findings.is_year {
+        report.about.clear();
+    }
     if let Some(comparison) = &findings.comparison {
-        let parts = vec![Part::plain(comparison.verdict()), Part::Prose(comparison.notes(usize::MAX))];
+        let parts = vec![
+            Part::plain(comparison.verdict()),
+            Part::Prose(comparison.notes(usize::MAX)),
+            Part::faint(say!(locale, "report-only-swarm")),
+        ];
         report.sections.push(Section::new(Topic::Comparison, parts));
     }
     report

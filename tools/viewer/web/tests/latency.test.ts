@@ -23,7 +23,7 @@ until: 60s
 
 test.for([
   { locale: 'en', name: 'users latency', none: 'no answers', summary: /stuck never began to serve.*from 100 ms to 500 ms/s },
-  { locale: 'ko', name: 'users 응답 시간', none: '응답 없음', summary: /stuck.*100 ms에서 500 ms/s },
+  { locale: 'ko', name: 'users 응답 시간', none: '응답 없음', summary: /stuck 서비스가 끝내 시작되지 않음.*100 ms → 500 ms/s },
 ])('latency follows the clock, as text too: $locale', async ({ locale, name, none, summary }) => {
   const { page, errors } = await openPage(browser, `${report(SLOWER, '--lang', locale)}#10`, { locale });
   const track = page.locator('.track', { hasText: name });

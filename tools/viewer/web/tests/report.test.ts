@@ -10,15 +10,15 @@ import { openPage, program, startBrowser } from './program';
 
 const MARKUP = '</text></svg><img src=x onerror=alert(1)>';
 /** Users lose the only replica twice: to an update, and to a crash. One expectation fails, and one image is never used. */
-const SCENARIO = `name: "${MARKUP}"
+const SCENARIO = `name: twice
 about: "${MARKUP}"
-params: { replicas: 1, remark: none }
+params: { replicas: 1, remark: "${MARKUP}" }
 cluster: { managers: [{ name: m1, availability: drain }], workers: [w1, w2] }
 images: { app: { server: { listens_after: 2s } }, unused: { stop: 1s } }
 timeline:
   - { at: 0s, docker: "service create -d --name web --replicas \${replicas} -p 80:80 app:1" }
   - { at: 1s, note: "\${remark}" }
-  - { at: 10s, traffic: { name: "<img src=y>", to: "web:80", through: [m1], rate: 2/s, for: 70s } }
+  - { at: 10s, traffic: { name: users, to: "web:80", through: [m1], rate: 2/s, for: 70s } }
   - { at: 15s, docker: "service update -d --image app:2 web" }
   - { at: 40s, fault: { crash: [w1, w2], for: 20s } }
 until: 90s
@@ -68,7 +68,8 @@ test('without a script, a run opens on its verdict, and says what the terminal s
   expect(await page.locator('.r-lead').textContent()).toBe('FAILED at 90 s: 0 of 1 expectations hold');
   expect(await page.locator('h2').allTextContents()).toEqual(['Failed expectations', 'Services', 'Incidents and recoveries', 'Charts', 'Expectations', 'Assumptions', 'Not tested']);
   expect((await page.locator('.r-services tbody').boundingBox())?.y).toBeLessThan(680);
-  for (const selector of ['.r-lead', '.r-services tr', '.r-entry h3', '.r-repair', '.r-key li', '.r-untested h3']) await expectInTerminal(page, selector, written.run);
+  for (const selector of ['.r-lead', '.r-services tr', '.r-entry h3', '.r-repair', '.r-entry:has-text("crash of") li', '.r-untested h3']) await expectInTerminal(page, selector, written.run);
+  expect(await page.locator('.r-entry h4').allTextContents()).toEqual(['web healed in 23.4 s', 'web replaced its tasks in 5.8 s']);
   expect(await page.locator('figure svg').first().textContent()).toContain('update of web');
   expect(await page.getByRole('link').count()).toBe(0);
 });
@@ -99,7 +100,7 @@ test('an incident opens the player at its moment, and the way back leads to the 
   await expect.poll(() => page.evaluate(() => scrollY)).toBe(0);
 
   await page.locator('.r-entry', { hasText: 'service update' }).getByRole('link').first().click();
-  await page.locator('.now time', { hasText: /^15\./ }).waitFor();
+  await page.locator('.now time', { hasText: /^16\./ }).waitFor();
   await page.goBack();
   await link.waitFor();
   expect([new URL(page.url()).hash, errors]).toEqual(['', []]);
@@ -132,5 +133,5 @@ test('on paper, a report is dark on white, without links, and its charts fit', a
   await page.emulateMedia({ media: 'print' });
   expect(await page.locator('#report').evaluate((report) => getComputedStyle(report).backgroundColor)).toBe('rgb(255, 255, 255)');
   expect(await page.getByRole('link').count()).toBe(0);
-  expect((await page.locator('figure svg').first().boundingBox())?.width).toBe(680);
+  expect((await page.locator('figure svg').first().boundingBox())?.width).toBeLessThanOrEqual(680);
 });

@@ -1,11 +1,12 @@
 //! The incidents and recoveries of a report as HTML: the worst in full, the others in a table. Each links to the player.
 use std::ops::Range;
 
+use sim_core::internal::obstacles::ObstacleKind;
 use sim_core::kernel::SimTime;
 
 use super::{Writer, sentences, tables};
 use crate::document::html::escape;
-use crate::document::report::{IncidentEntry, RecoveryEntry};
+use crate::document::report::{IncidentEntry, RecoveryEntry, Segment};
 use crate::say;
 use crate::text::Tone;
 
@@ -13,6 +14,8 @@ use crate::text::Tone;
 const RECOVERIES_MAX: usize = 4;
 /// The most rows of a table of further incidents or recoveries.
 const ROWS_MAX: usize = 200;
+/// The number of colours that the style has for obstacles.
+const HUES: usize = 8;
 
 impl<'a> Writer<'a> {
     pub(super) fn incidents(&mut self, incidents: &'a [IncidentEntry]) {
@@ -45,8 +48,8 @@ impl<'a> Writer<'a> {
             let began = self.locale.time(recovery.period.start);
             if index < RECOVERIES_MAX {
                 self.begin_entry(&recovery.period, &began);
-                self.html +=
-                    &format!("<h3>{}</h3>\n{}</div></div>\n", escape(&recovery.heading), breakdown(recovery));
+                self.recovery("h3", recovery);
+                self.html += "</div></div>\n";
             } else {
                 rows.push(vec![
                     escape(&began) + &self.link(&recovery.period, &began),
@@ -67,10 +70,31 @@ impl<'a> Writer<'a> {
             self.html += &format!("<p class=\"r-repair\">{}</p>\n", sentences(repair));
         }
         for recovery in incident.recoveries.iter().take(RECOVERIES_MAX) {
-            self.html += &format!("<h4>{}</h4>\n{}", escape(&recovery.heading), breakdown(recovery));
+            self.recovery("h4", recovery);
             self.shown_recoveries.push(recovery);
         }
         self.html += "</div></div>\n";
+    }
+
+    /// Writes the heading of a recovery in the element `tag`, a bar with a segment for each obstacle, and its key in the same order.
+    fn recovery(&mut self, tag: &str, recovery: &RecoveryEntry) {
+        let (mut bar, mut key) = (String::new(), String::new());
+        for Segment { kind, time, words } in &recovery.breakdown {
+            let hue = format!("--hue:var(--hue{})", self.hue(*kind));
+            bar += &format!("<i style=\"{hue};flex-grow:{}\"></i>", time.as_millis().max(1));
+            key += &format!("<li style=\"{hue}\">{}</li>", escape(words));
+        }
+        self.html += &format!("<{tag}>{}</{tag}>\n", escape(&recovery.heading));
+        self.html += &format!("<div class=\"r-bar\">{bar}</div><ol class=\"r-key\">{key}</ol>\n");
+    }
+
+    /// The number of the colour that a kind of obstacle has in all bars.
+    fn hue(&mut self, kind: ObstacleKind) -> usize {
+        let place = self.obstacles.iter().position(|known| *known == kind).unwrap_or_else(|| {
+            self.obstacles.push(kind);
+            self.obstacles.len() - 1
+        });
+        place % HUES
     }
 
     /// Writes the time of an entry, and leaves the elements of the entry and of its content open.
@@ -108,14 +132,4 @@ impl<'a> Writer<'a> {
 fn seconds(time: SimTime) -> String {
     let micros = time.as_nanos().div_ceil(1_000);
     format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000)
-}
-
-/// A bar with a segment for each obstacle, and its key in the same order.
-fn breakdown(recovery: &RecoveryEntry) -> String {
-    let (mut bar, mut key) = (String::new(), String::new());
-    for (time, words) in &recovery.breakdown {
-        bar += &format!("<i style=\"flex-grow:{}\"></i>", time.as_millis().max(1));
-        key += &format!("<li>{}</li>", escape(words));
-    }
-    format!("<div class=\"r-bar\">{bar}</div><ol class=\"r-key\">{key}</ol>\n")
 }
