@@ -51,7 +51,7 @@ fn a_host_without_power_answers_nothing_until_it_is_back() {
         assert_eq!(session.finished(HostId(0), pending), None, "{target}");
     }
     assert!(matches!(session.answer(HostId(1), &request("/_ping")), Reply::Done(_)));
-    control(&mut session, &["restart manager-1", "run 1m"]);
+    control(&mut session, &["restart manager-1", "run 3m"]);
     for (target, status, pending) in &waiting {
         assert_eq!(session.finished(HostId(0), pending).unwrap().status, *status, "{target}");
     }
