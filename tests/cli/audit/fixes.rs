@@ -194,6 +194,34 @@ fn of_two_fixes_that_block_updates_together_the_later_is_withdrawn() {
 }
 
 #[test]
+fn a_fix_that_fails_alone_is_tried_again_after_the_other_fixes_of_its_service() {
+    let stack = "services:
+  proxy:
+    image: traefik:3
+    command: [--providers.swarm, --certificatesresolvers.le.acme.storage=/certs/acme.json]
+    ports: ['80:80']
+    volumes: ['certs:/certs', '/var/run/docker.sock:/var/run/docker.sock:ro']
+    deploy: { update_config: { order: ORDER } }
+  web:
+    image: nginx
+    deploy:
+      labels: ['traefik.http.routers.web.rule=Host(`example.com`)', traefik.http.services.web.loadbalancer.server.port=80]
+volumes: { certs: {} }
+";
+    let fix_with = |order: &str| {
+        let folder = with_file(&format!("retried-{order}"), "s.yml", &stack.replace("ORDER", order));
+        let audit = audited(&folder, &["s=s.yml", "--managers", "1", "--workers", "0"]);
+        risk(&audit, "no-rollback", "s_proxy")["fix"]["text"].clone()
+    };
+    // With start-first, a rollback would let two tasks write to the certificates at once.
+    assert_eq!(
+        fix_with("start-first"),
+        "failure_action: rollback (together with the fixes of the other rows)"
+    );
+    assert_eq!(fix_with("stop-first"), "failure_action: rollback");
+}
+
+#[test]
 fn a_fix_that_moves_a_service_is_tried_at_its_new_host() {
     let audit = audit_of_large_task("moves");
     let restarted = risk(&audit, "not-restarted", "s_api");
