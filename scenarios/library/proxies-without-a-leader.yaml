@@ -16,12 +16,12 @@ timeline:
     docker: |
       service create -d --name traefik --network proxy --constraint node.hostname==m1 -p 8001:80 traefik:3 --providers.swarm
       service create -d --name caddy --network proxy --constraint node.hostname==m1 -p 8002:80 caddy-docker-proxy:2
-  - { at: 20s, traffic: { name: via-traefik, to: "traefik:8001", host: example.com, through: m1, rate: 2/s, for: 200s } }
-  - { at: 20s, traffic: { name: via-caddy, to: "caddy:8002", host: example.com, through: m1, rate: 2/s, for: 200s } }
-  - { at: 30s, fault: { crash: [ m2, m3 ], for: 70s } }
-until: 230s
+  - { at: 20s, traffic: { name: via-traefik, to: "traefik:8001", host: example.com, through: m1, rate: 2/s, for: 160s } }
+  - { at: 20s, traffic: { name: via-caddy, to: "caddy:8002", host: example.com, through: m1, rate: 2/s, for: 160s } }
+  - { at: 30s, fault: { stop: [ m2, m3 ], for: 70s } }
+until: 190s
 expect:
   - { over: [ 20s, 40s ], traffic: via-caddy, failed: 0 }
-  - { at: 230s, traffic: via-traefik, failed: 0, because: "A poll that fails changes nothing." }
+  - { at: 190s, traffic: via-traefik, failed: 0, because: "A poll that fails changes nothing." }
   - { over: [ 75s, 100s ], traffic: via-caddy, ok: 0, because: "It builds its configuration from what it could list, which is nothing." }
-  - { over: [ 210s, 220s ], traffic: via-caddy, failed: 0 }
+  - { over: [ 170s, 180s ], traffic: via-caddy, failed: 0 }

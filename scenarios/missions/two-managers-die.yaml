@@ -35,9 +35,9 @@ steps:
     expect: [ { always: [ 1s, 30s ], service: web, alive: 3 } ]
   - say: Switch one manager on again.
     do: restart manager2
-    wait: 60s
+    wait: 90s
     see: Two of three are a majority. They have elected a leader, and web is repaired.
-    expect: [ { at: 60s, service: web, alive: 4 } ]
+    expect: [ { at: 90s, service: web, alive: 4 } ]
 explain:
   - "One manager of three must not decide alone: the other two could be alive somewhere else, and decide the opposite.
     Without a majority, the quorum, nothing is committed, so nothing is repaired."

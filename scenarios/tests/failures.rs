@@ -3,8 +3,9 @@ use expect_test::expect;
 use scenarios::internal::{EntryKind, WrittenEntry, parse_without};
 use scenarios::runner::{NoRunObserver, RunOptions, RunOutcome, run};
 use scenarios::{Scenario, ScenarioOptions};
-use sim_core::internal::{FaultKind, fault_of};
+use sim_core::internal::{FaultKind, Faults, fault_of};
 use sim_core::kernel::SimTime;
+use sim_core::metrics::{Label, Measurement};
 use stacks::Client;
 
 fn text(cluster: &str, rest: &str) -> String {
@@ -136,9 +137,18 @@ fn the_target_leader_is_whoever_leads_at_that_time() {
             host_faults(&scenario).into_iter().filter(|(_, is_repair, _)| !is_repair).collect();
         assert_eq!(crashed.len(), 12);
         let outcome = outcome(&scenario);
+        // The return of a manager can cost the swarm its leader too.
+        let is_of_crash = |found: &&Measurement| {
+            let Label::Fault(fault) = found.labels[0] else { return false };
+            outcome.recording.census.faults().get(fault).is_some_and(|fault| !fault.kind.is_repair())
+        };
         let elections =
             outcome.recording.measurements.iter().filter(|found| found.kind().name == "time_to_lead_ns");
-        assert_eq!(elections.count(), 12, "each crash costs the swarm its leader: {crashed:?}");
+        assert_eq!(
+            elections.filter(is_of_crash).count(),
+            12,
+            "each crash costs the swarm its leader: {crashed:?}"
+        );
     }
 }
 

@@ -61,7 +61,9 @@ fn storms_are_excused_for_what_the_real_system_does_as_well() {
         // For three minutes, managers that cannot win delay the only one that can.
         (6_182, 10, Excuse::LateLeader),
         // The heartbeat of a node's old session expires just when the node registers again.
-        (2_175, 10, Excuse::StaysDown),
+        (268, 10, Excuse::StaysDown),
+        // The leader drops the report that a node has returned.
+        (2_248, 10, Excuse::KeepsOldState),
     ] {
         let outcome = outcome(seed, minutes, Sabotage::default());
         assert!(outcome.failure.is_none(), "storm {seed}: {:?}", outcome.failure);

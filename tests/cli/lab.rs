@@ -312,6 +312,29 @@ fn the_extracted_script_has_every_docker_command_of_a_text() {
         The docker service command is next.\n=> docker network ls -q\n$ docker node ls\n";
     let folder = folder("lab-every-line");
     let [page, transcript] = [page, transcript].map(|text| shell(&folder, &["--extract"], text).stdout);
-    expect_test::expect![[""]].assert_eq(&page);
-    expect_test::expect![[""]].assert_eq(&transcript);
+    expect_test::expect![[r#"
+        # Not run, because the page has it only for when something goes wrong: the block at line 13.
+        # Not run, because it stands in the prose: `docker service ls`
+        # Not run, because it stands in the prose: `docker service rm web`
+        [manager1]$ docker swarm init
+        # Line 5 is taken for output, prose or an example.
+        # $ docker node ls
+        # Line 8 is taken for output, prose or an example.
+        # $ docker service ls
+        # Line 8 is taken for output, prose or an example.
+        # $ docker service rm web
+        # Line 13 is taken for output, prose or an example.
+        # $ docker swarm leave --force
+    "#]]
+    .assert_eq(&page);
+    expect_test::expect![[r#"
+        [manager1]$ docker swarm init
+        # Line 3 is taken for output, prose or an example.
+        # $ docker swarm join \
+        #     --token SWMTKN-1-a-b 192.0.2.7:2377
+        # Line 6 is taken for output, prose or an example.
+        # $ docker network ls -q
+        [manager1]$ docker node ls
+    "#]]
+    .assert_eq(&transcript);
 }

@@ -184,7 +184,7 @@ fn a_timer_that_is_cancelled_ends_early_and_promises_nothing() {
                   - { at: 115s, docker: 'service update --detach --update-delay 0s --image nginx:3 web' }\n";
     let (_, page) = play(&small(&format!("{cut}{update}"), "150s"), "");
     expect_test::expect![[r#"
-        heartbeat of worker-2: from 60.0 to 69.4, due at 73.7
+        heartbeat of worker-2: from 65.1 to 69.4, due at 73.7
         old-task of web.1: from 100.0 to 103.4, due at 160.0
         update-delay of web: from 103.8 to 115.0, due at 133.8
         old-task of web.1: from 115.0 to 118.4, due at 175.0

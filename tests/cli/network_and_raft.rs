@@ -169,7 +169,7 @@ fn a_command_that_has_failed_is_committed_minutes_later() {
         (&"docker service scale --detach web=9".into(), &1.into())
     );
     let [at, _, took] = rows::<3>(&raft["entries"])[place];
-    assert_eq!((at / 1_000_000, (at + took) / 1_000_000), (61, 305));
+    assert_eq!((at / 1_000_000, (at + took) / 1_000_000), (61, 332));
 }
 
 #[test]

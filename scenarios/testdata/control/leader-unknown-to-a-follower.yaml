@@ -10,8 +10,8 @@ timeline:
   - { at: 15s, on: m5, docker: "swarm join --token manager-token m1:2377" }
   - { at: 30s, fault: { crash: m1 } }
   - { at: 70s, fault: { restart: m3 } }
-  - { at: 90s, id: look, on: m3, docker: "node ls" }
-until: 100s
+  - { at: 240s, id: look, on: m3, docker: "node ls" }
+until: 250s
 expect:
   - { command: look, prints: "m5" }
-  - { at: 100s, node: m3, status: Ready, manager: Reachable }
+  - { at: 250s, node: m3, status: Ready, manager: Reachable }

@@ -168,15 +168,15 @@ fn a_write_that_waits_behind_a_long_cut_is_never_executed() {
 }
 
 #[test]
-fn a_restarted_leader_follows_and_catches_up() {
-    let mut swarm = cluster(3, 0, 5);
-    swarm.run_for(secs(30));
-    swarm.crash("manager-1");
-    swarm.run_for(secs(70));
-    swarm.restart("manager-1");
-    swarm.run_for(secs(100));
-    assert_eq!(elections(&swarm).len(), 1);
-    assert!(swarm.managers().len() == 3 && are_level(&swarm));
+fn a_restarted_leader_catches_up_and_forces_an_election_only_after_a_power_loss() {
+    for (fault, count) in [("kill", 1), ("crash", 2)] {
+        let mut swarm = cluster(3, 0, 5);
+        swarm.run_for(secs(30));
+        swarm.fault(&format!("{fault}: manager-1, for: 70s")).expect("a good fault");
+        swarm.run_for(secs(170));
+        assert_eq!(elections(&swarm).len(), count, "{fault}");
+        assert!(swarm.managers().len() == 3 && are_level(&swarm), "{fault}");
+    }
 }
 
 #[test]

@@ -173,7 +173,7 @@ fn role_006_a_demotion_waits_while_it_would_lose_the_quorum() {
         }
         reached += 1;
         swarm.restart("manager-1");
-        swarm.run_until(|swarm| swarm.managers() == ["manager-1", "manager-3"], secs(30))?;
+        swarm.run_until(|swarm| swarm.managers() == ["manager-1", "manager-3"], secs(150))?;
         swarm.run_for(secs(40));
         assert_eq!(members(&swarm), (2, 1));
         Ok(())

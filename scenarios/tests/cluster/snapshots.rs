@@ -79,7 +79,7 @@ fn mgr_024_snapshots_bring_new_and_lagging_members_up_to_date() {
         swarm.docker("docker node promote worker-1")?;
         swarm.run_for(secs(20));
         swarm.restart("manager-3");
-        swarm.run_for(secs(20));
+        swarm.run_for(secs(120));
         swarm.fault("crash: manager-3, for: 10s")?;
         swarm.run_for(secs(40));
         assert_eq!(voters(&swarm), [["manager-1", "manager-2", "manager-3", "worker-1"]; 4]);

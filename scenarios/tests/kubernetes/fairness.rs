@@ -478,7 +478,7 @@ fn the_verdict_names_the_largest_differences_and_owns_up_to_luck() {
         Swarm ends with 8 of 8 replicas of web; Kubernetes ends with 4 of 8 replicas.
         Swarm spreads web over the nodes as 4/4/4; Kubernetes spreads it over the nodes as 3/4/5.
         Swarm starts 32 containers of a; Kubernetes starts 6 containers.
-        Swarm heals web in 194.1 s; Kubernetes heals it in 1.5 s.
+        Swarm heals web in 219.7 s; Kubernetes heals it in 1.5 s.
         Placement decides, not healing: on the affected hosts, only Swarm had replicas of web.
         None of the main figures differs much between Swarm and Kubernetes.
     "#]].assert_eq(&names.map(|name| of_library(name).verdict() + "\n").concat());

@@ -63,18 +63,18 @@ fn a_narrow_window_is_found_although_another_fault_breaks_the_same_expectation()
            swarm-sim run storms/1-bad.yaml
 
         2. line 5, at 250s, service web: running at least 4: expected at least 4 tasks listed as running,
-           saw none since 249.796 s
+           saw none since 245.798 s
            if:    at 32.105328 s, just after the leader commits that a new task of web.4 is created:
                   manager-1 loses power for 60 s
-           when:  harmful at 11 of 12 moments tried from 32.105328 s to 32.812478 s; harmless at 32.102988 s
+           when:  harmful at all 12 moments tried from 32.105328 s to 32.812478 s; harmless at 32.102988 s
                   and 32.814643 s
            why:   no replica of web serves, because the program of web exits, introduced by `service update
-                  web` at 30 s; the program of web exits with code 1 (2.0 s after its start, 24 times in a
+                  web` at 30 s; the program of web exits with code 1 (2.0 s after its start, 20 times in a
                   row)
                   the update of web counts as completed although a new task failed; web.1#2 ended at
                   32.663 s: the program of web exits with code 1; the leader changed, and the new one did
                   not count the failure of web.1; so it was not rolled back
-           also:  19 other timed crashes do the same
+           also:  20 other timed crashes do the same
            swarm-sim run storms/2-bad.yaml
 
         Tried 90 single faults at 2 moments and 322 timed crashes.
@@ -142,7 +142,7 @@ fn points_come_before_pairs_and_the_verdict_says_what_was_not_tried() {
         No fault is repaired. With another placement of the tasks, other hosts can matter.
         exit 0
 
-        No failure of scaled.yaml in 10 single faults at 1 moment, 26 timed crashes and 1 of 266 pairs.
+        No failure of scaled.yaml in 10 single faults at 1 moment, 26 timed crashes and 1 of 296 pairs.
         Faults at other moments may still break it.
 
         1 expectation held in all of them.
@@ -174,21 +174,21 @@ fn a_small_budget_reaches_every_command_and_fault_and_hits_whoever_leads() {
         at 30.385448 s, just after the leader commits that web.2 reaches the state STARTING: manager-1 loses power for 60 s
         at 126.177868 s, just after the leader commits that manager-1 is UNKNOWN: manager-3 loses power for 60 s
         at 126.880864 s, just after the leader commits that worker-2 is READY: manager-3 loses power for 60 s
-        at 141.091184 s, just after the leader commits that manager-1 is READY: manager-3 loses power for 60 s
-        at 143.793341 s, just after the leader commits that worker-1 is READY: manager-3 loses power for 60 s
-        at 200.002302 s, just after the leader commits that worker-1 has the availability DRAIN: manager-3 loses power for 60 s
-        at 201.605388 s, just after the leader commits that web.1 reaches the state STARTING: manager-3 loses power for 60 s
+        at 154.396803 s, just after the leader commits that manager-1 is DOWN: manager-3 loses power for 60 s
+        at 162.99893 s, just after the leader commits that manager-1 is READY: manager-3 loses power for 60 s
+        at 200.002238 s, just after the leader commits that worker-1 has the availability DRAIN: manager-3 loses power for 60 s
+        at 201.607753 s, just after the leader commits that web.1 reaches the state STARTING: manager-3 loses power for 60 s
         at 30.385448 s, just after web.2 reaches the state STARTING: worker-2 loses power for 60 s
         at 30.687532 s, just after web.2 reaches the state RUNNING: worker-2 loses power for 60 s
-        at 200.400746 s, just after web.1 reaches the state READY: worker-2 loses power for 60 s
-        at 201.605388 s, just after web.1 reaches the state STARTING: worker-2 loses power for 60 s"#]].assert_eq(&crashes(&format!("{SCALED}{later}"), 12));
+        at 200.403771 s, just after web.1 reaches the state READY: worker-2 loses power for 60 s
+        at 201.607753 s, just after web.1 reaches the state STARTING: worker-2 loses power for 60 s"#]].assert_eq(&crashes(&format!("{SCALED}{later}"), 12));
 }
 
 #[test]
 fn an_election_after_the_repair_of_its_fault_has_points() {
     let all =
         crashes(&format!("{BAD_RELEASE}  - {{ at: 150s, fault: {{ crash: leader, for: 10s }} }}\n"), 1_000);
-    assert!(all.contains("manager-1 is UNKNOWN: manager-2 loses power"), "{all}");
+    assert!(all.contains("manager-1 is UNKNOWN: manager-3 loses power"), "{all}");
 }
 
 #[test]
@@ -251,7 +251,7 @@ fn a_test_in_rust_finds_the_window_unless_it_spares_managers() {
     };
     let found = crashes_in(BAD_RELEASE).check(&Harness::new()).expect_err("the leader can crash");
     expect![[r#"
-        case.yaml:5: at 250s, service web: running at least 4: expected at least 4 tasks listed as running, saw none since 249.796 s
+        case.yaml:5: at 250s, service web: running at least 4: expected at least 4 tasks listed as running, saw none since 245.798 s
         The added step is harmful at all 6 moments tried from 32.104 s to 32.794 s; harmless at 32.102988 s and 32.825 s.
         The smallest scenario that shows it:
         name: bad

@@ -5,4 +5,4 @@ timeline:
   - { at: 1s, docker: service create -d --name web --constraint node.hostname==w1 web }
   - { at: 25s, fault: { crash: m2, for: 60s } }
   - { at: 30s, fault: { crash: m3 } }
-until: 120s
+until: 170s

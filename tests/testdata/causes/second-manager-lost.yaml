@@ -6,4 +6,4 @@ timeline:
   - { at: 30s, fault: { crash: m1 } }
   - { at: 35s, fault: { crash: m2, for: 70s } }
   - { at: 50s, fault: { crash: w1 } }
-until: 130s
+until: 190s

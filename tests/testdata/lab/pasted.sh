@@ -14,4 +14,3 @@ me@alpha:~$ OLD=$(docker swarm join-token -q worker); docker swarm join-token -q
 me@worker2:~$ docker swarm join --token $OLD alpha
 me@alpha:~$ docker node ls --format “{{.Hostname}} {{.ManagerStatus}}”
 ID   HOSTNAME
-$ docker swarm join --token <TOKEN> <MANAGER-IP>:2377

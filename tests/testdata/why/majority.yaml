@@ -1,4 +1,5 @@
 name: majority
+seed: 2
 cluster: { managers: 3, workers: 2 }
 timeline:
   - at: 0s

@@ -90,14 +90,14 @@ pub(super) fn statements(lines: &[&str]) -> Option<Vec<Statement>> {
     Some(statements)
 }
 
-/// True for a text that cannot be a script or a transcript, because it has both other lines than commands, and placeholders.
+/// True for a text that cannot be a script or a transcript: it has other lines than commands, and placeholders that no shell could run.
 fn is_plain_tutorial(lines: &[&str]) -> bool {
+    let has_placeholder = |statement: &Statement| {
+        statement.text.trim_start_matches("sudo ").starts_with("docker ")
+            && placeholder(&statement.text).is_some_and(|name| name.starts_with(['<', '{']))
+    };
     let statements = of_lines(lines, false);
-    statements.first().is_some_and(|first| first.skipped_lines > 0)
-        && statements.iter().any(|statement| {
-            statement.text.trim_start_matches("sudo ").starts_with("docker ")
-                && placeholder(&statement.text).is_some()
-        })
+    statements.first().is_some_and(|first| first.skipped_lines > 0) && statements.iter().any(has_placeholder)
 }
 
 /// True for a docker command without placeholders, also if it runs through `ssh`.

@@ -89,7 +89,10 @@ fn is_spelt_out(word: &String, words: &[String], text: &str) -> bool {
         word.split(['.', ':']).skip(1).any(|part| !part.is_empty() && part.chars().all(|c| "xX".contains(c)));
     // A token is last if the page has broken its line.
     let is_broken_token = word.starts_with("SWMTKN") && words.last() == Some(word) && !text.contains(":2377");
-    has_any(&["init", "join"]) && (is_capital || word == "..." || names_value || is_masked || is_broken_token)
+    let forms_swarm = words
+        .split(|other| other == "|")
+        .any(|stage| stage.contains(word) && stage.iter().any(|other| other == "init" || other == "join"));
+    forms_swarm && (is_capital || word == "..." || names_value || is_masked || is_broken_token)
 }
 
 /// The role that a page gives a node that joins: by the answer that it shows, the name of the token, or the place.

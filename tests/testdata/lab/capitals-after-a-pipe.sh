@@ -1,0 +1,5 @@
+# Tokens
+
+```
+$ docker swarm init | grep -c SWMTKN
+```

@@ -1,0 +1,1 @@
+docker swarm join --token <TOKEN> <MANAGER-IP>:2377
