@@ -5,7 +5,8 @@ use std::fmt;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Excuse {
     /// An election can take any number of rounds: if only one manager can win, because its log is the longest, each
-    /// attempt of another manager delays it (spec control-plane 2.5). The storm passed with more time.
+    /// attempt of another manager delays it (spec control-plane 2.5). And after a long cut, a manager may reach its leader
+    /// only minutes later, so that a join through it fails (3.5). The storm passed with more time.
     LateLeader,
     /// Reports from agents are lost silently while a leader tries to hand over: nodes and tasks keep their old states
     /// until their agents register again, and updates wait a minute for tasks that stopped long ago (spec control-plane
@@ -55,9 +56,7 @@ impl Excuse {
 impl fmt::Display for Excuse {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(match self {
-            Excuse::LateLeader => {
-                "electing a leader took long, because managers that could not win delayed it"
-            }
+            Excuse::LateLeader => "a leader was elected late, or a joining node reached it late",
             Excuse::LostReports => {
                 "reports from agents were lost while a leader tried to hand over the leadership"
             }

@@ -22,6 +22,8 @@ pub(super) struct StormObserver {
     leader: Option<HostId>,
     /// When `leader` last changed.
     led_since: SimTime,
+    /// When a node last gave up, as one does that joins at a manager which does not reach the leader.
+    last_node_failure: SimTime,
 }
 
 /// How many nodes the swarm shows in a wrong state, as the real one would.
@@ -54,7 +56,7 @@ impl StormObserver {
 
     /// Why the cluster may need more time to recover, if it needed a leader at this time.
     pub(super) fn delay(&self, leader_needed: SimTime) -> Option<Excuse> {
-        if self.leader.is_none() || self.led_since > leader_needed {
+        if self.leader.is_none() || self.led_since.max(self.last_node_failure) > leader_needed {
             return Some(Excuse::LateLeader);
         }
         self.has_lost_reports.then_some(Excuse::LostReports)
@@ -96,6 +98,8 @@ impl RunObserver for StormObserver {
             self.has_lost_reports = true;
         } else if let Fact::Lost { loss: Loss::Log, .. } = &record.fact {
             self.has_lost_log = true;
+        } else if let Fact::NodeFailed { .. } = &record.fact {
+            self.last_node_failure = record.time;
         } else if let Fact::NodeStatus { node, to: NodeState::Ready, .. } = &record.fact {
             self.unwritten.remove(node);
         }
