@@ -76,7 +76,7 @@ test('calls are no requests of users, and no port is open to a host without powe
 
 test('the leader track shows each leader with its term', async () => {
   const { page, errors } = await openPage(browser, player('leader-crash'));
-  expect(await page.locator('.reign').allTextContents()).toEqual(['m1, term 2', 'm3, term 3']);
+  expect(await page.locator('.reign').allTextContents()).toEqual(['m1, term 2', 'm3, term 3', 'm3, term 8']);
   expect(errors).toEqual([]);
 });
 

@@ -43,7 +43,7 @@ test('a command that has failed takes effect later, or never', async () => {
   const lost = report('quorum-lost');
   for (const [address, note] of [
     [`${lost}#100`, 'web=9 failed at 79.5 s, but its entry 109 is still in the log of m1. It can take effect later.'],
-    [`${lost}#310`, 'web=9 failed at 79.5 s, and took effect at 305.5 s, when its entry 109 was committed.'],
+    [`${lost}#340`, 'web=9 failed at 79.5 s, and took effect at 332.5 s, when its entry 109 was committed.'],
     [`${report('zone-partition')}#370`, 'No log has its entry 110 any more, so that entry never takes effect.'],
   ]) {
     const { page, errors } = await openPage(browser, `${address ?? ''}&view=raft`);
