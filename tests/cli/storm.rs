@@ -10,7 +10,7 @@ fn storms_say_the_same_by_themselves_in_a_sweep_and_in_parts() {
     let file = |name: &str| fs::read_to_string(folder.join(name)).expect("it is there");
 
     let basic = typed("storm --seeds 6182..6183 --minutes 10 --basic").stdout;
-    assert!(basic.contains("delayed it (1 storm: 6182)\n"), "{basic}");
+    assert!(basic.contains("reached it late (1 storm: 6182)\n"), "{basic}");
     let (_, idle) = basic.split_once("Never exercised (").expect("a basic storm has no placement rules");
     assert!(idle.contains("\n  reservations fit\n") && !idle.contains("slots match replicas"), "{basic}");
 
