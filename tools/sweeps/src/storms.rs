@@ -129,7 +129,7 @@ mod tests {
         let rows: Vec<Row> = (0..13).map(|seed| Row { seed, passed: seed > 0, ..row.clone() }).collect();
         let remarks = storm_remarks(&rows);
         assert!(
-            remarks.contains("delayed it (12 storms: 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, and 2 more)\n"),
+            remarks.contains("it late (12 storms: 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, and 2 more)\n"),
             "{remarks}"
         );
         assert_eq!(storm_remarks(&rows[..1]), "");
