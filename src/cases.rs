@@ -5,6 +5,54 @@
 //!
 //! They are also proptest strategies: `harness.run(&case.scenario())?`. Shrinking takes one run per attempt, and proptest stops
 //! after four attempts per configured case. With fewer than 100 cases, raise `max_shrink_iters`.
+//! `check` always runs the same cases, whereas proptest draws new ones.
+//!
+//! ```
+//! use proptest::prelude::*;
+//! use swarm_sim::Harness;
+//! use swarm_sim::bench::placement::nothing_is_spent_twice;
+//! use swarm_sim::cases::{ClusterCases, FaultKind};
+//!
+//! let config = ProptestConfig { cases: 32, max_shrink_iters: 2_000, ..ProptestConfig::default() };
+//! proptest!(config, |(case in ClusterCases::new().faults(&[FaultKind::Crash, FaultKind::Partition]))| {
+//!     let harness =
+//!         Harness::new().always("reservations fit", |swarm| swarm.store().map_or(Ok(()), nothing_is_spent_twice));
+//!     harness.run(&case.scenario())?;
+//! });
+//! ```
+//!
+//! To see what happened in a failing case, save it as `case.yaml`, and run `swarm-sim run case.yaml`. The program does not have your
+//! claims, controllers or policy. To replay the case with them, load it with [`scenario::read`](crate::scenario::read).
+//!
+//! # Your own controller
+//!
+//! A [controller](Harness::controller) inspects the cluster at an interval, and returns docker commands. These take time, and fail without
+//! a quorum. This test finds a bug in an autoscaler, which keeps adding replicas when tasks cannot run:
+//!
+//! ```
+//! use swarm_sim::cases::ClusterCases;
+//! use swarm_sim::{Cluster, Harness, secs};
+//!
+//! let autoscaler = |swarm: &Cluster| {
+//!     let app = swarm.service("app-1");
+//!     (app.running() < app.wanted()).then(|| format!("service scale --detach app-1={}", app.wanted() + 1))
+//! };
+//! let harness = Harness::new()
+//!     .controller(secs(10), autoscaler)
+//!     .always("at most 12", |swarm| swarm.service("app-1").wanted() <= 12);
+//! let found = ClusterCases::new().check(&harness.run_twice()).expect_err("it makes up for tasks that have no room");
+//! assert!(found.scenario.is_some_and(|file| file.contains("app-1=13")));
+//! ```
+//!
+//! The counterexample has the controller's commands in its timeline. Replay it without the controller, or they are sent twice.
+//!
+//! # A test that checks nothing fails
+//!
+//! - A claim or a controller asks for a service that exists in no case. To claim that a service is missing, use `try_service`.
+//! - The claims or controllers would begin only after the end of the run.
+//! - A `check` has neither a claim nor an expectation. [`Harness::checked`] counts as a claim, and so does [`Harness::run_twice`] with a
+//!   policy or a controller.
+//! - The faults of a `check` have nothing that they could hit.
 mod around;
 mod case;
 mod check;

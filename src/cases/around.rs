@@ -53,6 +53,11 @@ impl ClusterCases {
 /// Steps begin once the services run. They are aimed at what the scenario and the earlier steps cause: an update, an election, a
 /// restart, the return of a node. A case goes on for at least 120 s after its last repair. The expectations of a scenario stay in
 /// force; a stack file has none.
+///
+/// Unlike `swarm-sim run`, it reads an unset variable of a stack file as empty, and a missing env file, config or secret is an error.
+///
+/// As a proptest strategy, it draws no timed crashes, and does not know when the claims of your harness begin. Give the scenario an
+/// `until` that is late enough for them.
 #[derive(Clone, Debug)]
 pub struct CasesAround {
     file: ScenarioFile,

@@ -8,11 +8,7 @@ mod measures;
 mod planted;
 mod wide;
 
-const PAGES: &str = concat!(
-    include_str!("../../README.md"),
-    include_str!("../../docs/guides/rust.md"),
-    include_str!("../../docs/reference/rust.md")
-);
+const PAGES: &str = concat!(include_str!("../../README.md"), include_str!("../../docs/guides/rust.md"));
 
 /// A text without indentation and empty lines.
 fn unindented(text: &str) -> String {
@@ -24,7 +20,7 @@ fn every_example_of_the_guide_is_a_test() {
     let tests = include_str!("library/guide.rs");
     let examples: Vec<&str> =
         PAGES.split("```rust\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
-    assert!(examples.len() >= 5);
+    assert!(examples.len() >= 3);
     for example in examples {
         assert!(unindented(tests).contains(&unindented(example)), "not in guide.rs:\n{example}");
     }
