@@ -178,7 +178,7 @@ pub fn breakdown_json(breakdown: &Breakdown) -> Value {
     breakdown.parts.iter().map(object).collect()
 }
 
-/// A recovery as `docs/reference/causes.md` describes it.
+/// A recovery as `docs/reference/formats.md` describes it.
 #[must_use]
 pub fn recovery_json(recovery: &Recovery) -> Value {
     json!({
@@ -194,7 +194,7 @@ pub fn recovery_json(recovery: &Recovery) -> Value {
     })
 }
 
-/// The updates of all services, as `docs/reference/causes.md` describes them.
+/// The updates of all services, as `docs/reference/formats.md` describes them.
 pub(crate) fn updates_json(recording: &Recording) -> Value {
     let mut objects = Vec::new();
     for (id, service) in recording.census.services() {

@@ -6,6 +6,8 @@
 //! | `diff` | applies the change to that file |
 //! | `text` that begins with `$ ` | runs the commands in bash and compares their output; `...` stands for any lines |
 #![cfg(unix)]
+mod options;
+
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -54,19 +56,14 @@ fn the_reference_of_the_commands_is_the_help() {
     const MARK: &str = "<!-- The rest is generated from the help of the program. -->\n";
     let folder = folder("docs-help");
     let help = |arguments: &[&str]| {
-        let help = run(&folder, arguments).stdout;
-        format!(
-            "\n```text\n{}```\n",
-            help.lines().map(|line| format!("{}\n", line.trim_end())).collect::<String>()
-        )
+        run(&folder, arguments).stdout.lines().map(|line| format!("{}\n", line.trim_end())).collect::<String>()
     };
-    let text = read("docs/reference/commands.md");
+    let text = read("docs/appendix/commands.md");
     let (introduction, _) = text.split_once(MARK).expect("the page has the mark");
-    let mut page = format!("{introduction}{MARK}{}", help(&["--help"]));
-    for (name, _) in crate::help::commands() {
-        page += &format!("\n## `{name}`\n{}", help(&["help", &name]));
-    }
-    expect_file!["../../docs/reference/commands.md"].assert_eq(&page);
+    let helps: Vec<(String, String)> =
+        crate::help::commands().into_iter().map(|(name, _)| (help(&["help", &name]), name)).collect();
+    let page = format!("{introduction}{MARK}\n```text\n{}```\n{}", help(&["--help"]), options::sections(&helps));
+    expect_file!["../../docs/appendix/commands.md"].assert_eq(&page);
 }
 
 #[test]

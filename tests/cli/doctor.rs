@@ -170,9 +170,9 @@ fn the_end_of_the_root_certificate_is_announced() {
 
 #[test]
 fn the_manual_has_all_diagnoses() {
-    let page = include_str!("../../docs/reference/diagnoses.md");
+    let page = include_str!("../../docs/appendix/diagnoses.md");
     let introduction = page.split("\n## ").next().unwrap_or_default();
-    expect_file!["../../docs/reference/diagnoses.md"]
+    expect_file!["../../docs/appendix/diagnoses.md"]
         .assert_eq(&format!("{introduction}{}", diagnoses_page()));
 }
 

@@ -57,7 +57,7 @@ fn findings_are_seen_in_runs() {
 fn every_kind_has_a_case_or_a_reason() {
     // A test of `plans` keeps this table equal to its list of kinds.
     let table =
-        include_str!("../../docs/reference/findings.md").lines().take_while(|line| !line.starts_with("## "));
+        include_str!("../../docs/appendix/findings.md").lines().take_while(|line| !line.starts_with("## "));
     let rows = table.filter_map(|line| line.strip_prefix("| `"));
     let mut kinds: Vec<&str> = rows.filter_map(|row| row.split('`').next()).collect();
     let cases = files(&Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/testdata/findings"));

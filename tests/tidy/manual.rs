@@ -5,7 +5,8 @@ use std::path::{Path, PathBuf};
 use crate::sources::{Source, sources, workspace};
 
 /// Released programs and library scenarios name these pages, which only point to their successors.
-const MOVED: [&str; 3] = ["docs/findings.md", "docs/kubernetes.md", "docs/teaching.md"];
+const MOVED: [&str; 4] =
+    ["docs/findings.md", "docs/kubernetes.md", "docs/reference/findings.md", "docs/teaching.md"];
 
 /// The lines outside blocks of code.
 fn prose(text: &str) -> impl Iterator<Item = &str> {

@@ -1,7 +1,7 @@
 //! The one list of advice, for `run`, `plan` and `audit`.
 //!
 //! To add a piece of advice, write a [`Rule`] in the file of its topic and give it a line in [`RULES`]. Its function
-//! checks the precondition, edits the [`Draft`] and describes the edit. `docs/reference/advice.md` lists all rules.
+//! checks the precondition, edits the [`Draft`] and describes the edit. `docs/appendix/advice.md` lists all rules.
 //! A rule against an obstacle also gets a place in the table in `repairs.rs`.
 mod clients;
 pub(crate) mod cluster;

@@ -63,7 +63,7 @@ fn code(word: &str) -> Result<&'static str, AcceptanceError> {
         Some(_) => format!("{quoted} cannot be accepted: docker would still refuse the deployment"),
         None => match closest(word, &codes) {
             Some(code) => format!("{quoted} is not a kind of finding; did you mean `{code}`?"),
-            None => format!("{quoted} is not a kind of finding; docs/reference/findings.md lists them"),
+            None => format!("{quoted} is not a kind of finding; docs/appendix/findings.md lists them"),
         },
     };
     Err(AcceptanceError(problem))

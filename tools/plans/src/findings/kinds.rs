@@ -1,4 +1,4 @@
-//! The list of all kinds of findings. Each is one file, and the table in `docs/reference/findings.md` is generated from them.
+//! The list of all kinds of findings. Each is one file, and the table in `docs/appendix/findings.md` is generated from them.
 pub(crate) mod accept_ignored;
 pub(crate) mod address_moves;
 pub(crate) mod check_fails;
@@ -139,14 +139,14 @@ mod tests {
     #[test]
     fn the_docs_list_each_kind() {
         const HEAD: &str = "| kind | level | meaning |\n|---|---|---|\n";
-        let docs = include_str!("../../../../docs/reference/findings.md");
+        let docs = include_str!("../../../../docs/appendix/findings.md");
         let (before, table) = docs.split_once(HEAD).expect("the page has the table");
         let after = table.find("\n\n").map_or("", |end| &table[end + 1..]);
         let row = |kind: &&Kind| {
             format!("| `{}` | {} | {} |\n", kind.code, kind.level.name(), kind.meaning.join(". "))
         };
         let rows: String = KINDS.iter().map(row).collect();
-        expect_file!["../../../../docs/reference/findings.md"]
+        expect_file!["../../../../docs/appendix/findings.md"]
             .assert_eq(&format!("{before}{HEAD}{rows}{after}"));
     }
 }

@@ -83,7 +83,7 @@ fn the_docs_list_every_rule() {
     const HEADER: &str = "| advice | flag, stack key | tried by | with data |\n|---|---|---|---|\n";
     assert!(RULES.iter().all(|rule| !rule.name.is_empty() && !rule.explanation.is_empty()));
     let page =
-        expect_test::expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/reference/advice.md")];
+        expect_test::expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/appendix/advice.md")];
     let text = page.data();
     let (introduction, _) = text.split_once(HEADER).expect("the page has the table");
     page.assert_eq(&format!("{introduction}{HEADER}{}", RULES.iter().map(row).collect::<String>()));

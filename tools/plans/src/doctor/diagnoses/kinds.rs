@@ -174,7 +174,7 @@ pub(super) fn add_other_reasons(error: &str, values: &Values, draft: &mut Draft)
         .extend(others.flat_map(|class| of_error(class).draft(values).row.causes.into_iter().take(1)));
 }
 
-/// The sections of `docs/reference/diagnoses.md`.
+/// The sections of `docs/appendix/diagnoses.md`.
 #[must_use]
 pub fn page() -> String {
     let section = |kind: &&Kind| {

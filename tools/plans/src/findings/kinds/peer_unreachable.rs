@@ -20,7 +20,7 @@ pub(crate) const KIND: Kind = Kind {
     meaning: &[
         "the environment or command of a service names one with which it shares no network, one that is gone, a name that \
               nearly matches, or `localhost`; or a service leaves a network, or loses an alias, by which others reached it",
-        "A warning if the name is in a [configuration file](plan.md#configuration-files), or in an env file that several services load",
+        "A warning if the name is in a [configuration file](../reference/plan.md#configuration-files), or in an env file that several services load",
     ],
     find: |evidence| reach::in_plan(evidence, check),
 };

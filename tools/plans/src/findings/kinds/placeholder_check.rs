@@ -7,7 +7,7 @@ pub(crate) const KIND: Kind = Kind {
     level: Level::Problem,
     topic: Topic::Rollout,
     meaning: &[
-        "a health check runs `your-check`, the placeholder of [advice](advice.md), so no task becomes healthy",
+        "a health check runs `your-check`, the placeholder of [advice](../reference/advice.md), so no task becomes healthy",
     ],
     find: |evidence| settings::in_plan(evidence, rule),
 };
