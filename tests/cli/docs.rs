@@ -56,13 +56,18 @@ fn the_reference_of_the_commands_is_the_help() {
     const MARK: &str = "<!-- The rest is generated from the help of the program. -->\n";
     let folder = folder("docs-help");
     let help = |arguments: &[&str]| {
-        run(&folder, arguments).stdout.lines().map(|line| format!("{}\n", line.trim_end())).collect::<String>()
+        run(&folder, arguments)
+            .stdout
+            .lines()
+            .map(|line| format!("{}\n", line.trim_end()))
+            .collect::<String>()
     };
     let text = read("docs/appendix/commands.md");
     let (introduction, _) = text.split_once(MARK).expect("the page has the mark");
     let helps: Vec<(String, String)> =
         crate::help::commands().into_iter().map(|(name, _)| (help(&["help", &name]), name)).collect();
-    let page = format!("{introduction}{MARK}\n```text\n{}```\n{}", help(&["--help"]), options::sections(&helps));
+    let page =
+        format!("{introduction}{MARK}\n```text\n{}```\n{}", help(&["--help"]), options::sections(&helps));
     expect_file!["../../docs/appendix/commands.md"].assert_eq(&page);
 }
 
