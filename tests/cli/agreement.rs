@@ -335,7 +335,7 @@ services:
     .assert_eq(&transcript("passing-check", "exit 0"));
     expect![[r#"
         $ audit old.yml (exit 0)
-        Fine: the loss of any other node; a drain of any node; a new leader is elected in 12 to 26 s (5 seeds); a cold start took 26 to 27 s (5 seeds); services recover from a restart of docker; a registry outage adds no downtime to a node failure; old tasks of web outlast a bad release, but the update stays paused until an operator intervenes
+        Fine: the loss of any other node; a drain of any node; a new leader is elected in 12 to 26 s (5 seeds); a cold start took 26 to 27 s (3 seeds); services recover from a restart of docker; a registry outage adds no downtime to a node failure; old tasks of web outlast a bad release, but the update stays paused until an operator intervenes
         plan: shop/web:2 never becomes healthy web: 2 of 2 none pauses
     "#]].assert_eq(&transcript("asking-check", "curl -f http://localhost/"));
 }

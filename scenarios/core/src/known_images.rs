@@ -9,7 +9,7 @@ mod stack;
 use std::sync::LazyLock;
 
 use serde_json::Value;
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SimDuration, SortedMap};
 use sim_core::model::ContainerSpec;
 use sim_core::model::image::ImageReference;
 
@@ -28,6 +28,16 @@ static ALL: LazyLock<Vec<KnownImage>> = LazyLock::new(|| {
         unreachable!("the file of known images is a table")
     };
     entries.into_iter().map(|(name, entry)| KnownImage { name, entry }).collect()
+});
+
+static BY_REPOSITORY: LazyLock<SortedMap<&str, &KnownImage>> = LazyLock::new(|| {
+    let mut images = SortedMap::new();
+    for image in all() {
+        for repository in image.repositories() {
+            images.entry(repository).or_insert(image);
+        }
+    }
+    images
 });
 
 /// An image whose behaviour is built in.
@@ -54,7 +64,7 @@ pub fn of_reference(reference: &str) -> Option<&'static KnownImage> {
         .rsplit_once("library/")
         .filter(|(above, _)| above.is_empty() || above.ends_with('/'))
         .map_or(name, |(_, name)| name);
-    all().iter().find(|image| image.repositories().any(|repository| repository == name))
+    BY_REPOSITORY.get(name).copied()
 }
 
 impl KnownImage {

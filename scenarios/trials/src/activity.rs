@@ -71,6 +71,7 @@ pub(crate) enum Work {
 /// Looks at what a cluster has ahead of it at one moment. A restart loop is not waited for, and neither is a job.
 pub(crate) struct Outlook<'a> {
     cluster: &'a Cluster,
+    store: Option<&'a Store>,
     /// Only the tasks after this one can make a loop.
     newest: Option<TaskId>,
     /// The longest restart delay that counts as work. None if any does.
@@ -83,7 +84,14 @@ pub(crate) struct Outlook<'a> {
 
 impl<'a> Outlook<'a> {
     pub(crate) fn new(cluster: &'a Cluster, newest: Option<TaskId>) -> Self {
-        Outlook { cluster, newest, delay_max: None, looping: OnceCell::new(), starting: OnceCell::new() }
+        Outlook {
+            cluster,
+            store: cluster.store(),
+            newest,
+            delay_max: None,
+            looping: OnceCell::new(),
+            starting: OnceCell::new(),
+        }
     }
 
     pub(crate) fn with_delays_up_to(self, delay_max: Option<SimDuration>) -> Self {
@@ -91,7 +99,7 @@ impl<'a> Outlook<'a> {
     }
 
     pub(crate) fn work(&self, service: &Service) -> Work {
-        let Some(store) = self.cluster.store().filter(|_| !service.spec.mode.is_job()) else {
+        let Some(store) = self.store.filter(|_| !service.spec.mode.is_job()) else {
             return Work::None;
         };
         let activity = Activity::of(service, store, self.cluster);

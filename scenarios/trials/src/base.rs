@@ -45,6 +45,8 @@ pub struct Base {
     cluster: Mutex<Box<Cluster>>,
     /// It only runs when a trial has found downtime, and only as far as trials have asked.
     control: Mutex<Option<ControlRun>>,
+    /// The same cluster with another seed, at the same time.
+    twin: Option<Arc<Base>>,
 }
 
 /// A fork to which nothing is done.
@@ -57,7 +59,14 @@ impl Base {
     /// Keeps a cluster as it is now.
     #[must_use]
     pub fn new(cluster: Cluster) -> Self {
-        Base { cluster: Mutex::new(Box::new(cluster)), control: Mutex::new(None) }
+        Base { cluster: Mutex::new(Box::new(cluster)), control: Mutex::new(None), twin: None }
+    }
+
+    /// Keeps a cluster that differs from a `twin` only in its seed. A seed decides when a program ends by itself, but not whether. So
+    /// this cluster needs no control run while that of its twin has no outage.
+    #[must_use]
+    pub fn with_twin(cluster: Cluster, twin: &Arc<Base>) -> Self {
+        Base { twin: Some(Arc::clone(twin)), ..Base::new(cluster) }
     }
 
     /// A copy of the cluster.
@@ -68,6 +77,13 @@ impl Base {
 
     /// The outages that services have anyway, at least until `end`.
     pub(crate) fn outages_without_actions(&self, end: SimTime) -> Outages {
+        if self
+            .twin
+            .as_ref()
+            .is_some_and(|twin| twin.outages_without_actions(end + CONTROL_MARGIN).is_empty())
+        {
+            return Outages::new();
+        }
         let mut control = self.control.lock().unwrap_or_else(PoisonError::into_inner);
         let control = control.get_or_insert_with(|| ControlRun {
             cluster: Box::new(self.fork().fork_without_traffic()),

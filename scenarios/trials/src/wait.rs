@@ -6,10 +6,11 @@
 use scenarios_core::Cluster;
 use scenarios_core::cluster::secs;
 use sim_core::Store;
+use sim_core::internal::measure::Readiness;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::{DataEvent, NodeRole, NodeState, Service, ServiceId, TrafficId};
 
-use crate::activity::{Outlook, Work, is_updating, newest_task, serving_replicas};
+use crate::activity::{Outlook, Work, is_updating, newest_task};
 use crate::goal::{DELAY_MAX, Goal, STABLE_PERIOD, Unsettled};
 use crate::patience::{BUSY_MAX, LONG_PATIENCE, PATIENCE};
 use crate::progress::StallDetector;
@@ -43,6 +44,12 @@ struct Wait {
     patience: SimDuration,
     /// The services whose own times count in that.
     awaited: SortedSet<ServiceId>,
+    /// True from when requests have failed for lack of gossip until all are answered.
+    awaits_gossip: bool,
+    /// The work for each watched service, which holds until the cluster changes.
+    work: Vec<Work>,
+    /// The numbers of changes and of committed entries at which that was found.
+    work_found_at: Option<(u64, u64)>,
 }
 
 /// Lets a new cluster run until its managers have done all they can. Whole seconds pass. A cluster that never comes to rest is
@@ -89,6 +96,9 @@ impl Trial {
             stall_detector: StallDetector::default(),
             patience: SimDuration::ZERO,
             awaited: SortedSet::new(),
+            awaits_gossip: false,
+            work: Vec::new(),
+            work_found_at: None,
         };
         let ending = loop {
             self.run_to_next_second();
@@ -116,8 +126,8 @@ impl Trial {
             None => self.watched.values().all(|last_down| *last_down != Some(now)),
         };
         let mut unfinished = Vec::new();
-        for (service, store) in self.watched_services() {
-            let work = if self.expects_leader { outlook.work(service) } else { Work::None };
+        self.update_work(wait, &outlook);
+        for ((service, store), &work) in self.watched_services().zip(&wait.work) {
             let is_at_goal = self.is_at_goal(service, &wait.goal);
             is_busy |= work == Work::Tasks;
             has_update |= work == Work::Update;
@@ -137,10 +147,11 @@ impl Trial {
             wait.last_activity = now;
             wait.patience = SimDuration::ZERO;
             wait.awaited = SortedSet::new();
+            wait.awaits_gossip = false;
         }
         if let (Some(calm), Some(reached)) = (wait.calm, wait.reached)
             && self.expects_leader
-            && self.users.iter().all(|(source, _)| self.is_answered(*source))
+            && self.are_all_answered()
         {
             let is_stable =
                 now.since(calm) >= STABLE_PERIOD && now.since(reached) >= STABLE_PERIOD + wait.goal.watch;
@@ -150,15 +161,29 @@ impl Trial {
             return None;
         }
         self.extend_patience(wait, &unfinished);
-        (now.since(wait.last_activity) >= wait.patience).then_some(Err(Unsettled::Stalled))
+        let patience = if wait.awaits_gossip { LONG_PATIENCE + self.lag() } else { SimDuration::ZERO };
+        (now.since(wait.last_activity) >= wait.patience.max(patience)).then_some(Err(Unsettled::Stalled))
+    }
+
+    /// Finds out what the managers have to do for each watched service, unless nothing has changed since the last sample.
+    fn update_work(&self, wait: &mut Wait, outlook: &Outlook<'_>) {
+        let simulation = self.cluster.simulation();
+        let state = Some((simulation.change_count(), simulation.committed_entries()));
+        if wait.work_found_at != state || wait.work.len() != self.watched_services().count() {
+            let work = |(service, _)| if self.expects_leader { outlook.work(service) } else { Work::None };
+            wait.work = self.watched_services().map(work).collect();
+            wait.work_found_at = state;
+        }
     }
 
     /// Gives a wait the time that the `unfinished` services and the users may still need, although the cluster is not busy.
     fn extend_patience(&self, wait: &mut Wait, unfinished: &[(&Service, &Store)]) {
-        let awaits_gossip = self.expects_leader && self.has_hit_hosts && self.awaits_gossip();
-        let mut patience = if awaits_gossip { LONG_PATIENCE } else { PATIENCE };
+        wait.awaits_gossip = match wait.awaits_gossip {
+            true => !self.are_all_answered(),
+            false => self.expects_leader && self.has_hit_hosts && self.awaits_gossip(),
+        };
         // A service that is stuck must not cut short the watch on another one that ends later.
-        patience = patience.max(STABLE_PERIOD + wait.goal.watch);
+        let mut patience = PATIENCE.max(STABLE_PERIOD + wait.goal.watch);
         for (service, store) in unfinished {
             // The time of a service takes a pass over all nodes, and does not change meanwhile.
             if wait.awaited.insert(service.id) {
@@ -166,8 +191,16 @@ impl Trial {
                 patience = patience.max(self.time_to_fail_dependents());
             }
         }
-        let lag = self.users.iter().map(|(_, users)| users.lag).max().unwrap_or_default();
-        wait.patience = wait.patience.max(patience + lag);
+        wait.patience = wait.patience.max(patience + self.lag());
+    }
+
+    /// The longest time that any users take to notice a change.
+    fn lag(&self) -> SimDuration {
+        self.users.iter().map(|(_, users)| users.lag).max().unwrap_or_default()
+    }
+
+    fn are_all_answered(&self) -> bool {
+        self.users.iter().all(|(source, _)| self.is_answered(*source))
     }
 
     fn is_at_goal(&self, service: &Service, goal: &Goal) -> bool {
@@ -182,9 +215,11 @@ impl Trial {
         let now = self.cluster.now();
         let next = self.start() + secs(now.since(self.start()).as_secs() + 1);
         self.cluster.run_for(next.since(now));
-        let serving = serving_replicas(&self.cluster);
+        let serving = self.cluster.readiness().filter(|(_, readiness)| *readiness == Readiness::Serving);
+        let mut serving: Vec<ServiceId> = serving.map(|(service, _)| service).collect();
+        serving.sort_unstable();
         for (service, last_down) in &mut self.watched {
-            if !serving.contains_key(service) {
+            if serving.binary_search(service).is_err() {
                 *last_down = Some(next);
             }
         }

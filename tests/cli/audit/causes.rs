@@ -77,7 +77,7 @@ services:
           In a trial, it took 10 s: 5.0 s restart delay, 0.4 s start, 5.0 s waiting for the health check.
           Not tried: let the health check of app test only its own program, on localhost; a name resolves only to healthy tasks.
         "needs-service" "needed-service"
-          If the node of search fails while the registry is down, app is down until the registry is back.
+          If the node of search fails while the registry is down, app is down until the registry is back (only 1 seed was tried).
           Its health check needs search, and fails without it.
           Not tried: let the health check of app test only its own program, on localhost; a name resolves only to healthy tasks.
     "#]].assert_eq(&rows(&audit, &["needs-service"]));

@@ -14,11 +14,11 @@ fn one_node_and_a_service_with_data_take_one_line() {
         Site port 80: web.
         A load balancer is assumed to keep users away from a lost node.
 
-        Fine: a cold start took about 7 s (5 seeds); services recover from a restart of docker; a registry
+        Fine: a cold start took about 7 s (3 seeds); services recover from a restart of docker; a registry
         outage adds no downtime to a node failure or cold start.
         Inherent in this setup: nothing runs while the only node is down; a bad release interrupts a service
         with data (web).
-        20 trials; pull and start times are assumed.
+        16 trials; pull and start times are assumed.
         --details shows all causes, commands and assumptions; --scenarios DIR writes the runs.
     "#]]
     .assert_eq(&ran.stdout);

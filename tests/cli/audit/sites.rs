@@ -35,7 +35,7 @@ services:
 volumes: { es: {} }";
     let audit = audit_of("chance", stack);
     let row = risk(&audit, "local-volume", "s_search");
-    expect![[r#""If all hosts restart, search starts without its data (2 of 5 seeds)." 2/5"#]].assert_eq(
+    expect![[r#""If all hosts restart, search starts without its data (1 of 3 seeds)." 1/3"#]].assert_eq(
         &format!("{} {}/{}", row["text"], row["cases"][0]["harmful_seeds"], row["cases"][0]["seeds"]),
     );
     assert!(!audit["fine"].to_string().contains("cold start"), "{}", audit["fine"]);
@@ -172,14 +172,14 @@ fn closing_remarks_make_room_for_problems() {
                     The update stops old tasks, and nothing rolls it back. front depends on it.
                     No fix tried: it may use a database that a new version may migrate, so a rollback is not
                     advised. Try releases on a copy. To live with it: --accept app:no-rollback.
-         5 NOTE     If a node of front fails, some requests to it fail for 4 to 6 s.
+         5 NOTE     If a node of front fails, some requests to it fail for 5 to 6 s.
                     Requests go to a lost task until Swarm or the proxy notices.
                     No safe fix is known.
 
         Fine: the loss of any other node; a new leader is elected in 12 to 26 s (5 seeds); a registry outage
         adds no downtime to a node failure; a bad release of front.
         Inherent in this setup: a bad release interrupts a service with data (db).
-        46 trials; pull and start times are assumed. Judged by their downtime, without requests: app and db.
+        38 trials; pull and start times are assumed. Judged by their downtime, without requests: app and db.
         Not checked for data (unknown image, no volume): app.
         --details shows all causes, commands and assumptions; --scenarios DIR writes the runs.
     "#]]

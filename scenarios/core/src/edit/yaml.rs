@@ -30,9 +30,12 @@ pub fn file(keys: &Value) -> String {
 /// A value after a key or a dash. `indent` is the number of spaces before the lines that follow, `used` the width of
 /// what is already on the first line. Ends with a line break.
 fn write(value: &Value, indent: usize, used: usize, scalar: WriteString, text: &mut String) {
-    let inline = flow(value, scalar);
     let is_scalar = !matches!(value, Value::Object(_) | Value::Array(_));
-    if is_scalar || used + 1 + inline.chars().count() <= WIDTH || is_empty(value) {
+    let inline = match is_scalar || is_empty(value) {
+        true => Some(flow(value, scalar)),
+        false => flow_within(value, scalar, WIDTH.saturating_sub(used + 1)),
+    };
+    if let Some(inline) = inline {
         text.push(' ');
         text.push_str(&inline);
         text.push('\n');
@@ -44,7 +47,7 @@ fn write(value: &Value, indent: usize, used: usize, scalar: WriteString, text: &
             text.push('\n');
             for (name, value) in fields {
                 let (name, scalar) = (scalar(name), writer_for_field(fields, name, scalar));
-                text.push_str(&format!("{margin}{name}:"));
+                text.extend([&margin, &name, ":"]);
                 write(value, indent + 2, indent + name.chars().count() + 1, scalar, text);
             }
         }
@@ -54,7 +57,7 @@ fn write(value: &Value, indent: usize, used: usize, scalar: WriteString, text: &
         Value::Array(items) => {
             text.push('\n');
             for item in items {
-                text.push_str(&format!("{margin}-"));
+                text.extend([&margin, "-"]);
                 write_item(item, indent + 2, scalar, text);
             }
         }
@@ -64,16 +67,15 @@ fn write(value: &Value, indent: usize, used: usize, scalar: WriteString, text: &
 
 /// An item of a list. The first field of a long object stands behind the dash.
 fn write_item(item: &Value, indent: usize, scalar: WriteString, text: &mut String) {
-    let is_short = indent + flow(item, scalar).chars().count() <= WIDTH;
     let Value::Object(fields) = item else { return write(item, indent, indent, scalar, text) };
-    if is_short || fields.is_empty() {
+    if fields.is_empty() || flow_within(item, scalar, WIDTH.saturating_sub(indent)).is_some() {
         return write(item, indent, indent, scalar, text);
     }
     let margin = " ".repeat(indent);
     for (index, (name, value)) in fields.iter().enumerate() {
         let (name, scalar) = (scalar(name), writer_for_field(fields, name, scalar));
         let before = if index == 0 { " " } else { &margin };
-        text.push_str(&format!("{before}{name}:"));
+        text.extend([before, &name, ":"]);
         write(value, indent + 2, indent + name.chars().count() + 1, scalar, text);
     }
 }
@@ -103,19 +105,52 @@ pub fn inline(value: &Value) -> String {
 }
 
 fn flow(value: &Value, scalar: WriteString) -> String {
+    let mut text = String::new();
+    write_flow(value, scalar, &mut text);
+    text
+}
+
+/// A value in flow style, if that has at most `width` characters.
+fn flow_within(value: &Value, scalar: WriteString, width: usize) -> Option<String> {
+    // Without this estimate, each level of a large value would write all levels below it.
+    width_left(value, width)?;
+    Some(flow(value, scalar)).filter(|text| text.chars().count() <= width)
+}
+
+/// What remains of a width after the keys and strings of a value, which are a part of its flow style. None if they exceed it.
+fn width_left(value: &Value, width: usize) -> Option<usize> {
     match value {
-        Value::Object(fields) if fields.is_empty() => "{}".to_owned(),
+        Value::Object(fields) => fields.iter().try_fold(width, |left, (name, value)| {
+            width_left(value, left.checked_sub(name.chars().count() + ": , ".len())?)
+        }),
+        Value::Array(items) => {
+            items.iter().try_fold(width, |left, item| width_left(item, left.checked_sub(2)?))
+        }
+        Value::String(text) => width.checked_sub(text.chars().count()),
+        Value::Null | Value::Bool(_) | Value::Number(_) => Some(width),
+    }
+}
+
+fn write_flow(value: &Value, scalar: WriteString, text: &mut String) {
+    match value {
+        Value::Object(fields) if fields.is_empty() => text.push_str("{}"),
         Value::Object(fields) => {
-            let fields = fields.iter().map(|(name, value)| {
-                format!("{}: {}", scalar(name), flow(value, writer_for_field(fields, name, scalar)))
-            });
-            format!("{{ {} }}", fields.collect::<Vec<_>>().join(", "))
+            for (index, (name, value)) in fields.iter().enumerate() {
+                text.extend([if index == 0 { "{ " } else { ", " }, &scalar(name), ": "]);
+                write_flow(value, writer_for_field(fields, name, scalar), text);
+            }
+            text.push_str(" }");
         }
         Value::Array(items) => {
-            format!("[{}]", items.iter().map(|item| flow(item, scalar)).collect::<Vec<_>>().join(", "))
+            text.push('[');
+            for (index, item) in items.iter().enumerate() {
+                text.push_str(if index == 0 { "" } else { ", " });
+                write_flow(item, scalar, text);
+            }
+            text.push(']');
         }
-        Value::String(text) => scalar(text),
-        Value::Null | Value::Bool(_) | Value::Number(_) => value.to_string(),
+        Value::String(string) => text.push_str(&scalar(string)),
+        Value::Null | Value::Bool(_) | Value::Number(_) => text.push_str(&value.to_string()),
     }
 }
 
@@ -135,7 +170,7 @@ fn is_empty(value: &Value) -> bool {
 /// parameter.
 #[must_use]
 pub fn scalar(text: &str) -> String {
-    verbatim(&text.replace('$', "$$"))
+    if text.contains('$') { verbatim(&text.replace('$', "$$")) } else { verbatim(text) }
 }
 
 /// A string, quoted if it could be read as something else. Unlike [`scalar`], it does not double dollar signs.

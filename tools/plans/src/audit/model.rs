@@ -39,7 +39,7 @@ pub(super) struct Model {
     pub(super) input: Input,
     pub(super) start: Start,
     pub(super) setup: Arc<Setup>,
-    pub(super) base: Base,
+    pub(super) base: Arc<Base>,
     pub(super) seeded_bases: SeededBases,
     /// The second of the run in which it had settled.
     pub(super) settled_at: u64,
@@ -156,7 +156,7 @@ impl Model {
             input,
             start,
             setup,
-            base: Base::new(cluster.fork()),
+            base: Arc::new(Base::new(cluster.fork())),
             settled_at: cluster.now().as_nanos() / 1_000_000_000,
             leader,
             warm_up,

@@ -1,6 +1,8 @@
 //! Finds the services whose next task has no node: as the cluster is, and after a fix that takes up room.
+use scenarios::Cluster;
 use sim_core::internal::obstacles::Obstacle;
 use sim_core::kernel::SortedSet;
+use sim_core::model::TaskState;
 use trials::internal::{Action, Base};
 
 use super::Trials;
@@ -8,6 +10,7 @@ use super::events::{Event, Kind};
 use super::fix::Fix;
 use super::harm::{self, Case, Harm, Length};
 use super::model::Model;
+use super::remedy::Change;
 use super::trial::{self, Outcome};
 use crate::specs::starts_first;
 use crate::trial::in_parallel;
@@ -29,7 +32,7 @@ impl Shortage {
     pub(super) fn after(trials: &Trials<'_>, baseline: &[Case], fixed: &Base, fix: &Fix) -> Self {
         let model = trials.model;
         let cluster = fixed.fork();
-        let takes_room = fix.takes_room(model);
+        let takes_room = fix.takes_room(model) && !has_ample_room(model, &cluster, fix);
         let needs_room = |name: &&String| {
             let stored = cluster.store().and_then(|store| store.service_by_name(name));
             (takes_room || fix.changes(name)) && stored.is_some_and(|service| starts_first(&service.spec))
@@ -45,7 +48,7 @@ impl Shortage {
             shortage.tasks.retain(|name| !fix.pins(name));
         }
         // The next release places the tasks of the fix anew.
-        let added = fix.changes.iter().filter(|change| change.takes_room);
+        let added = fix.changes.iter().filter(|change| takes_room && change.takes_room);
         let updates: Vec<Action> = added.map(|change| Action::ForceUpdate(change.service.clone())).collect();
         if shortage.is_empty() && !updates.is_empty() {
             let mut after_updates = |base: &Base| {
@@ -111,6 +114,33 @@ impl Shortage {
     pub(super) fn is_empty(&self) -> bool {
         self.services().next().is_none()
     }
+}
+
+/// True if no placement can leave a task without room, because a fix only adds reservations of CPU and memory, and every node could
+/// hold all tasks of the `fixed` cluster twice, as during an update.
+fn has_ample_room(model: &Model, fixed: &Cluster, fix: &Fix) -> bool {
+    let takes_port = |change: &Change| change.takes_room && model.services[&change.service].has_host_port();
+    let Some(store) =
+        fixed.store().filter(|_| fix.promoted.is_empty() && !fix.changes.iter().any(takes_port))
+    else {
+        return false;
+    };
+    let (mut nano_cpus, mut memory_bytes) = (0_i128, 0_i128);
+    for task in store.tasks().filter(|task| task.desired_state <= TaskState::Complete) {
+        let Some(reserved) =
+            task.spec.resources.as_ref().and_then(|resources| resources.reservations.as_ref())
+        else {
+            continue;
+        };
+        if !reserved.generic.is_empty() {
+            return false;
+        }
+        nano_cpus += 2 * i128::from(reserved.nano_cpus);
+        memory_bytes += 2 * i128::from(reserved.memory_bytes);
+    }
+    fixed.node_details().iter().all(|node| {
+        nano_cpus <= node.capacity.nano_cpus.into() && memory_bytes <= node.capacity.memory_bytes.into()
+    })
 }
 
 /// Updates services on a fork. Returns those whose update does not end for lack of a node, and the run.

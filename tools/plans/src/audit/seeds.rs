@@ -2,6 +2,7 @@
 //!
 //! Repetitions give each row its range and its frequency, and check what would be called fine. Most of them run without requests and
 //! gossip, which makes them cheap. One that shows a new harm is run again in full, and becomes an event of its own.
+use std::cmp::Reverse;
 use std::sync::{Arc, OnceLock};
 
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
@@ -13,16 +14,18 @@ use trials::internal::{Base, start_cluster};
 use super::Trials;
 use super::cause::Evidence;
 use super::events::{Event, Kind};
-use super::harm::{self, Case};
+use super::harm::{self, Case, Harm};
 use super::model::Model;
-use super::rows::{self, Row, family};
+use super::rows::{self, Family, Row, family};
 use super::trial::{self, Outcome};
 use crate::trial::in_parallel;
 
 /// The number of seeds of a repeated event, including that of its first trial.
 pub(super) const SEEDS: u64 = 3;
-/// The number of seeds of a cold start and of the loss of the leader, which vary most.
+/// The number of seeds of the election, which varies most.
 pub(super) const SEEDS_MAX: u64 = 5;
+/// An event of up to so many simulated events and requests is always repeated.
+const CHEAP_WORK: u64 = 20_000;
 
 /// An event with a further seed.
 pub(super) struct Repetition {
@@ -53,7 +56,10 @@ pub(super) struct SeededBases([[OnceLock<Option<Base>>; 2]; SEEDS_MAX as usize])
 impl Trials<'_> {
     /// Repeats the events that seem harmless, and those that will head a row. Returns the cases that only other seeds show.
     pub(super) fn add_chance_cases(&mut self, cases: &[Case]) -> Vec<Case> {
-        let mut selection = self.events_of_rows(&rows::group_into_rows(self, cases));
+        let mut rows = rows::group_into_rows(self, cases);
+        // Most of these become a remark in another row. The others are repeated later.
+        rows.retain(|row| row.family != Family::Registry);
+        let mut selection = self.events_of_rows(&rows);
         let can_leave_users = self.model.services.values().any(|service| service.can_leave_users());
         for (index, event) in self.events.iter().enumerate() {
             if self.may_be_called_fine(index, cases) {
@@ -69,7 +75,7 @@ impl Trials<'_> {
         for (index, repetitions) in std::mem::take(&mut self.repetitions) {
             for repetition in &repetitions {
                 if repetition.cases.iter().any(|case| self.is_new(case, &known)) {
-                    let mut found = self.add_with_seed(index, repetition.seed);
+                    let mut found = self.add_with_seed(index, repetition);
                     found.retain(|case| self.is_new(case, &known) && repetition.shows(case));
                     known.extend(found);
                 }
@@ -91,10 +97,29 @@ impl Trials<'_> {
 
     fn events_of_rows(&self, rows: &[Row]) -> Selection {
         let mut selection = Selection::new();
-        for case in rows.iter().map(Row::worst).filter(|case| self.events[case.event].original.is_none()) {
-            *selection.entry(case.event).or_default() |= case.needs_users();
+        for row in rows {
+            // Requests that meet a lost replica fail until the mesh drops it, whether or not its node was the leader.
+            let cases = row.cases.iter().filter(|case| {
+                self.events[case.event].placement.is_none() || !matches!(case.harm, Harm::Errors(_))
+            });
+            let Some(worst) = cases.min_by_key(|case| Reverse(case.harm)) else { continue };
+            if self.events[worst.event].original.is_none() && !self.is_too_costly(worst.event) {
+                *selection.entry(worst.event).or_default() |= worst.needs_users();
+            }
         }
         selection
+    }
+
+    /// True if an event alone has taken a third of the work of all first trials, so that repeating it would multiply their cost.
+    fn is_too_costly(&self, index: usize) -> bool {
+        let first_trials = self.events.iter().zip(&self.outcomes).filter(|(event, _)| event.is_first_trial());
+        let total: u64 = first_trials.map(|(_, outcome)| outcome.work).sum();
+        self.outcomes[index].work > CHEAP_WORK.max(total / 3)
+    }
+
+    /// True if the event of a case was not repeated because of its cost.
+    pub(super) fn is_single_draw(&self, case: &Case) -> bool {
+        self.frequency(case).seeds == 1 && self.is_too_costly(case.event)
     }
 
     /// True if an event ends tasks, and has done no harm, or none to one of the services that it updates.
@@ -106,21 +131,22 @@ impl Trials<'_> {
         let hits_tasks = judged.flat_map(|service| &service.hosts).any(|host| event.hosts.contains(host));
         let mut spared = event.services.iter().filter(|name| !harmed.contains(&Some(name)));
         match event.kind {
-            Kind::Nothing => false,
+            // No node has a missing tag, so neither ties nor timing decide what its release does.
+            Kind::Nothing | Kind::MissingImage => false,
             Kind::Loss | Kind::Drain | Kind::ColdStart | Kind::EngineRestart => {
                 hits_tasks && harmed.is_empty() && !event.lacks_registry
             }
             Kind::Update => spared.any(|name| self.model.services[name].can_leave_data),
-            Kind::BrokenImage | Kind::MissingImage => spared.next().is_some(),
+            Kind::BrokenImage => spared.next().is_some(),
         }
     }
 
     fn repeat(&mut self, selection: Selection) {
         let mut runs = Vec::new();
+        let election = self.election();
         for (index, needs_users) in selection {
             let event = &self.events[index];
-            let varies_most = event.kind == Kind::ColdStart || event.loses_leader(self.model);
-            for seed in 1..if varies_most && !event.lacks_registry { SEEDS_MAX } else { SEEDS } {
+            for seed in 1..if election == Some(index) { SEEDS_MAX } else { SEEDS } {
                 runs.push((index, seed, needs_users && event.has_users() && seed < SEEDS));
             }
             self.repetitions.insert(index, Vec::new());
@@ -144,10 +170,14 @@ impl Trials<'_> {
     }
 
     /// Adds an event again with another seed, and returns its cases.
-    fn add_with_seed(&mut self, index: usize, seed: u64) -> Vec<Case> {
+    fn add_with_seed(&mut self, index: usize, repetition: &Repetition) -> Vec<Case> {
+        let seed = repetition.seed;
         let Some(base) = self.model.base_with(seed, true) else { return Vec::new() };
         let event = Event { seed, original: Some(index), ..self.events[index].clone() };
-        let outcome = trial::run(self.model, base, &event);
+        let outcome = match self.model.is_complete(repetition.has_users) {
+            true => repetition.outcome.clone(),
+            false => trial::run(self.model, base, &event),
+        };
         let cases = harm::cases(self.model, self.events.len(), &event, &outcome);
         self.events.push(event);
         self.outcomes.push(outcome);
@@ -210,14 +240,18 @@ impl Model {
 
     /// The settled cluster with a seed. None if it then has another leader or placement, so that events would hit other things.
     pub(super) fn base_with(&self, seed: u64, has_users: bool) -> Option<&Base> {
-        // Programs that look for others need gossip anyway.
-        let is_complete = has_users || self.setup.without_gossip || !self.setup.extensions().needs.is_empty();
+        let is_complete = self.is_complete(has_users);
         if seed == 0 && is_complete {
             return Some(&self.base);
         }
         self.seeded_bases.0[seed as usize][usize::from(is_complete)]
             .get_or_init(|| self.settle(seed, is_complete))
             .as_ref()
+    }
+
+    /// True if a trial with or without users has the gossip of the first trials. Programs that look for others need it anyway.
+    fn is_complete(&self, has_users: bool) -> bool {
+        has_users || self.setup.without_gossip || !self.setup.extensions().needs.is_empty()
     }
 
     /// Brings the cluster up with a seed. Unless it `is_complete`, it has no gossip, and gets no requests.
@@ -234,7 +268,8 @@ impl Model {
         let mut judged = self.services.iter().filter(|(_, service)| service.is_judged);
         let has_same_placement =
             judged.all(|(name, service)| trial::hosts_of(&cluster, name) == service.hosts);
-        (has_same_placement && cluster.leader() == self.leader.as_deref()).then(|| Base::new(cluster))
+        (has_same_placement && cluster.leader() == self.leader.as_deref())
+            .then(|| Base::with_twin(cluster, &self.base))
     }
 
     /// True if the inputs give the node of each task, so that other ties only affect the tasks after an event.

@@ -3,6 +3,7 @@ use std::ops::Range;
 
 use scenarios::Cluster;
 use scenarios::cluster::{millis, secs};
+use scenarios::internal::work;
 use sim_core::Store;
 use sim_core::internal::SortIndirect;
 use sim_core::internal::measure::user_outages;
@@ -57,7 +58,7 @@ pub(super) struct SiteTraffic {
 }
 
 /// What an event has done. Seconds count from its start.
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(super) struct Outcome {
     /// The second of the run in which it began.
     pub(super) start: u64,
@@ -87,6 +88,8 @@ pub(super) struct Outcome {
     pub(super) looping: SortedSet<String>,
     /// True if docker has refused a command.
     pub(super) is_refused: bool,
+    /// The number of events and requests that were simulated for it.
+    pub(super) work: u64,
 }
 
 impl Outcome {
@@ -130,6 +133,7 @@ struct Run<'a> {
 /// Lets an event happen on a fork of a cluster that has settled. Users send requests if that cluster expects traffic.
 pub(super) fn run(model: &Model, base: &Base, event: &Event) -> Outcome {
     let mut run = Run::new(model, base);
+    let work_before = work(run.trial.cluster().simulation());
     if event.has_users() && run.trial.cluster().simulation().view().setup().expects_traffic {
         run.start_users(event);
     }
@@ -150,6 +154,7 @@ pub(super) fn run(model: &Model, base: &Base, event: &Event) -> Outcome {
     if event.lacks_registry && event.kind == Kind::Loss && !run.outcome.is_healthy {
         run.outcome.recovered_with_hosts = run.recovered_with_hosts(event);
     }
+    run.outcome.work = work(run.trial.cluster().simulation()) - work_before;
     run.finish()
 }
 

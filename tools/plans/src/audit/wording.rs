@@ -66,7 +66,9 @@ impl<'a> Wording<'a> {
         let frequency = self
             .common_frequency()
             .map(|Frequency { harmful, seeds }| format!(" ({harmful} of {seeds} seeds)"));
-        format!("If {}, {}{}.", self.condition(), self.effect(), frequency.unwrap_or_default())
+        let is_single_draw = self.trials.is_single_draw(self.row.worst());
+        let seeds = frequency.or(is_single_draw.then(|| " (only 1 seed was tried)".to_owned()));
+        format!("If {}, {}{}.", self.condition(), self.effect(), seeds.unwrap_or_default())
     }
 
     /// How often a service has suffered in the most harmful of its repeated events. None if it has with every seed.
