@@ -116,6 +116,8 @@ pub(super) struct StoryGroups {
     commands: SortedMap<CommandId, usize>,
     /// The group with the end of the first task of each loop.
     loops: SortedMap<TaskId, usize>,
+    /// When each agent has last failed to reach a leader.
+    failed_attempts: SortedMap<Subject, SimTime>,
     joins_services: bool,
 }
 
@@ -305,8 +307,16 @@ impl StoryGroups {
         };
         let merge_window = merge_window(kind, window);
         let open = self.open.get(&key).copied();
+        // The retries of one agent keep a group open, but must not backdate the first failure of another one.
+        let is_first_failure = kind == FactKind::LeaderUnreachable
+            && self
+                .failed_attempts
+                .insert(subject, record.time)
+                .is_none_or(|last| record.time.since(last) > merge_window);
         let open = open.filter(|group| {
-            record.time.since(self.groups[*group].latest()) <= merge_window
+            let since =
+                if is_first_failure { self.groups[*group].first } else { self.groups[*group].latest() };
+            record.time.since(since) <= merge_window
                 || kind == FactKind::AsksForVotes && *group >= self.campaign_start
         });
         let index = open.unwrap_or_else(|| {
