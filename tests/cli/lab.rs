@@ -303,6 +303,26 @@ fn the_script_extracted_from_a_page_builds_the_cluster_that_the_page_builds() {
 }
 
 #[test]
+fn a_docker_command_is_listed_however_it_is_wrapped_or_called() {
+    let page = "# Notes\n\n```\ndocker swarm init\n/usr/bin/docker node ls\n```\n\n\
+        Drain it with `docker node update\n--availability drain worker1`, then see `docker service ls`.\n\n\
+        <pre><code>docker service scale db=2</code></pre>\n\n\
+        Never run `docker system prune -af` or `docker-compose down` here.\n";
+    let script = shell(&folder("lab-wrapped-lines"), &["--extract"], page).stdout;
+    let commands = [
+        "/usr/bin/docker node ls",
+        "docker node update --availability drain worker1",
+        "docker service ls",
+        "docker service scale db=2",
+        "docker system prune -af",
+        "docker-compose down",
+    ];
+    for command in commands {
+        assert!(script.contains(&format!("$ {command}\n")), "{command} is not in\n{script}");
+    }
+}
+
+#[test]
 fn the_extracted_script_has_every_docker_command_of_a_text() {
     let page = "# Notes\n\n```\n$ docker swarm init\n# docker node ls\n```\n\n\
         Later, `docker service ls` and `docker service rm web` help.\n\n\
@@ -314,8 +334,6 @@ fn the_extracted_script_has_every_docker_command_of_a_text() {
     let [page, transcript] = [page, transcript].map(|text| shell(&folder, &["--extract"], text).stdout);
     expect_test::expect![[r#"
         # Not run, because the page has it only for when something goes wrong: the block at line 13.
-        # Not run, because it stands in the prose: `docker service ls`
-        # Not run, because it stands in the prose: `docker service rm web`
         [manager1]$ docker swarm init
         # Line 5 is taken for output, prose or an example.
         # $ docker node ls

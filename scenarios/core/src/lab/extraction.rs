@@ -170,6 +170,16 @@ fn with_other_commands(text: &str, steps: &[Step]) -> Vec<Step> {
     all
 }
 
+/// Removes the remarks about commands in the prose that the list has anyway.
+fn drop_repeated_remarks(steps: &mut [Step]) {
+    let listed: SortedSet<String> =
+        steps.iter().filter(|step| step.is_skipped).map(|step| step.text.clone()).collect();
+    let is_repeated = |note: &Printed| matches!(note, Printed::Note("shell-page-inline", values) if values.iter().any(|(_, command)| listed.contains(command)));
+    for step in steps {
+        step.notes.retain(|note| !is_repeated(note));
+    }
+}
+
 /// The list for a `text`, for which the shell has run these `steps`.
 pub(super) fn commands_of(
     text: &str,
@@ -177,7 +187,8 @@ pub(super) fn commands_of(
     cluster: &Cluster,
     locale: Locale,
 ) -> Vec<ExtractedCommand> {
-    let steps = with_other_commands(text, steps);
+    let mut steps = with_other_commands(text, steps);
+    drop_repeated_remarks(&mut steps);
     let mut commands = Vec::new();
     let mut next_host = None;
     for step in steps.iter().rev() {

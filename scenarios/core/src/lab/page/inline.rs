@@ -69,23 +69,51 @@ fn command_in_sentence(text: &str) -> Option<&str> {
 /// All docker commands that some lines contain, with their rows, whether they are steps, output or only mentioned.
 pub(in crate::lab) fn docker_commands(lines: &[&str]) -> Vec<(usize, String)> {
     let mut found = Vec::new();
-    for (row, text) in prose_of(lines, &[]) {
+    for (row, text) in with_whole_spans(prose_of(lines, &[])) {
         let line = typed(without_bullet(text.trim_start_matches(['#', '>', ' ', '\t']))).trim_end();
-        let commands = match docker_call(line) {
-            Some(_) if begins_with_command(line) && !prose::is_sentence(line) => vec![line],
-            _ if text.contains('`') => spans(&text).map(typed).collect(),
-            call => command_in_sentence(&text)
-                .or(call.filter(|_| !prose::is_sentence(line)))
-                .into_iter()
-                .collect(),
-        };
-        for command in
-            commands.into_iter().filter(|command| docker_call(command).is_some() && can_run(command))
+        let call = docker_call(line);
+        let commands = if (names_docker(line) || call.is_some() && begins_with_command(line))
+            && !prose::is_sentence(line)
         {
-            found.push((row, command.to_owned()));
+            vec![line]
+        } else if text.contains('`') {
+            spans(&text).map(typed).collect()
+        } else {
+            Vec::from_iter(command_in_sentence(&text).or(call.filter(|_| !prose::is_sentence(line))))
+        };
+        for command in commands {
+            if (names_docker(command) || docker_call(command).is_some()) && can_run(command) {
+                found.push((row, command.to_owned()));
+            }
         }
     }
     found
+}
+
+/// Lines of prose in which each code span has its two backticks: one that is wrapped takes the next line, and HTML's tags are replaced.
+fn with_whole_spans(lines: Vec<(usize, String)>) -> Vec<(usize, String)> {
+    let has_open_span = |text: &str| text.matches('`').count() % 2 == 1 && !text.contains("```");
+    let mut whole: Vec<(usize, String)> = Vec::new();
+    for (row, text) in lines {
+        let text = text.replace("<code>", "`").replace("</code>", "`");
+        match whole.last_mut().filter(|(_, last)| has_open_span(last) && has_open_span(&text)) {
+            Some((_, last)) => *last = format!("{} {}", last.trim_end(), text.trim_start()),
+            None => whole.push((row, text)),
+        }
+    }
+    whole
+}
+
+/// True if a text begins with docker or Compose, by any path, and has a command that the simulator need not know.
+fn names_docker(text: &str) -> bool {
+    let words: Vec<&str> = text.trim_start_matches("sudo ").split_whitespace().take(3).collect();
+    match words[..] {
+        [program, command, _] if program.rsplit('/').next() == Some("docker") => {
+            command.starts_with(|first: char| first == '-' || first.is_ascii_lowercase())
+        }
+        [program, _, ..] => program.rsplit('/').next() == Some("docker-compose"),
+        _ => false,
+    }
 }
 
 /// A line from its first call of docker on. None unless the word `docker` is followed by a command, and not just by a group of them.
