@@ -50,7 +50,9 @@ goal:
       - { at: 0s, docker: "service create --name batch --replicas 3 alpine ping docker.com" }
   checks:
     - say: batch exists, and runs nothing
-      expect: [ { always: [ 15s, 30s ], service: batch, replicas: 0/0, alive: 0 } ]
+      expect:
+        - { always: [ 15s, 30s ], service: batch, replicas: 0/0, alive: 0 }
+        - { at: 30s, run: docker service inspect batch --pretty, prints: ping docker.com }
     - say: web has four replicas
       expect: [ { at: 30s, service: web, replicas: 4/4 } ]
     - say: web.1 and web.2 are never interrupted
@@ -65,6 +67,7 @@ also_right:
   - docker service update --replicas 0 batch; docker service update --replicas 4 web
 wrong:
   - docker service rm batch; docker service scale web=4
+  - docker service rm batch; docker service create --name batch --replicas 0 alpine; docker service scale web=4
   - docker service scale batch=0; docker service rm web; docker service create --name web --replicas 4 nginx
   - |
     docker service scale web=4

@@ -33,6 +33,8 @@ pub struct Report {
     pub differences: Vec<String>,
     /// The lines that the lab did not understand, as a whole or in part. A real cluster may know them.
     pub not_understood: Vec<String>,
+    /// The first docker command of the solution that has failed, and its error.
+    failed_line: Option<(String, String)>,
 }
 
 /// The result of a check.
@@ -83,7 +85,17 @@ impl Report {
             checks: Vec::new(),
             differences: Vec::new(),
             not_understood: Vec::new(),
+            failed_line: None,
         }
+    }
+
+    /// The first docker command that has failed, as a sentence. None if the goal is reached all the same.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn failed_command(&self, locale: Locale) -> Option<String> {
+        let (line, error) =
+            self.failed_line.as_ref().filter(|_| !self.passed() && self.not_understood.is_empty())?;
+        Some(say!(locale, "mission-failed-command", line, error))
     }
 
     /// Why a failure may be the lab's and not the learner's, as a sentence. None if the goal is reached, or all lines have run.
@@ -159,6 +171,17 @@ pub(super) fn printed(exchange: &Exchange) -> String {
         .collect()
 }
 
+/// The line and the first line of its error, if it calls docker and has failed.
+fn docker_error(exchange: &Exchange) -> Option<(String, String)> {
+    let has_failed = exchange.exit != 0 && exchange.line.split_whitespace().any(|word| word == "docker");
+    let error = exchange
+        .output
+        .iter()
+        .filter(|_| has_failed)
+        .find_map(|piece| if let Printed::Error(text) = piece { text.lines().next() } else { None })?;
+    Some((exchange.line.clone(), error.to_owned()))
+}
+
 impl Mission {
     /// Tries a solution. It fails if one check fails in one run.
     #[must_use]
@@ -205,11 +228,12 @@ impl Mission {
             Err(errors) => return Report::untestable(&errors, locale),
         };
         let hosts = lab.cluster().simulation().view().setup().hosts.len();
+        let start = lab.clone();
         let mut reference = lab.clone();
         reference.enter(&self.solution.value, &Client::without_files());
-        if lab.try_enter(limits::SOLUTION_TASKS.max, solution).is_none() {
+        let Some(exchanges) = lab.try_enter(limits::SOLUTION_TASKS.max, solution) else {
             return Report::refused(say!(locale, "mission-too-many-tasks", max = limits::SOLUTION_TASKS.max));
-        }
+        };
         // If the mission's own solution leaves a health check that cannot be evaluated, those of learners may, too.
         let unknown_check =
             service_with_unknown_check(&lab).filter(|_| service_with_unknown_check(&reference).is_none());
@@ -218,9 +242,10 @@ impl Mission {
             None => self.try_seeds(solution, hosts, locale, stops_at_failure),
         };
         if report.refusal.is_none() {
-            report.differences = services::differences(&lab, &reference, &self.goal.free, locale);
+            report.differences = services::differences(&start, &lab, &reference, &self.goal.free, locale);
         }
-        Report { not_understood: lab.not_understood().to_vec(), ..report }
+        let failed_line = exchanges.iter().find_map(docker_error);
+        Report { not_understood: lab.not_understood().to_vec(), failed_line, ..report }
     }
 
     /// Tests a solution with each seed. The goal has so many `hosts`.
@@ -253,7 +278,13 @@ impl Mission {
                 break;
             }
         }
-        Report { refusal: None, checks, differences: Vec::new(), not_understood: Vec::new() }
+        Report {
+            refusal: None,
+            checks,
+            differences: Vec::new(),
+            not_understood: Vec::new(),
+            failed_line: None,
+        }
     }
 
     /// The lab at the time when the learner begins with the goal.

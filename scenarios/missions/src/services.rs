@@ -20,10 +20,16 @@ impl Aspect {
         [("services", Aspect::Services), ("images", Aspect::Images), ("ports", Aspect::Ports)];
 }
 
-/// A sentence for each difference between the services of the learner's lab and those of the `reference`.
-pub(super) fn differences(learner: &Lab, reference: &Lab, free: &[Aspect], locale: Locale) -> Vec<String> {
+/// A sentence for each difference between the services of the learner's lab and those of the `reference`. Both have begun as `start`.
+pub(super) fn differences(
+    start: &Lab,
+    learner: &Lab,
+    reference: &Lab,
+    free: &[Aspect],
+    locale: Locale,
+) -> Vec<String> {
     let is_compared = |aspect| !free.contains(&aspect);
-    let (actual, wanted) = (specs(learner), specs(reference));
+    let (before, actual, wanted) = (specs(start), specs(learner), specs(reference));
     let mut found = Vec::new();
     for (&service, wanted) in &wanted {
         let Some(actual) = actual.get(&service) else {
@@ -32,7 +38,8 @@ pub(super) fn differences(learner: &Lab, reference: &Lab, free: &[Aspect], local
             }
             continue;
         };
-        if is_compared(Aspect::Images) && !is_wanted_image(image(actual), image(wanted)) {
+        let is_new_image = before.get(&service).is_none_or(|before| image(before) != image(wanted));
+        if is_compared(Aspect::Images) && !is_wanted_image(image(actual), image(wanted), is_new_image) {
             let (actual, wanted) = (without_digest(image(actual)), without_digest(image(wanted)));
             found.push(say!(locale, "mission-differs-image", service, actual, wanted));
         }
@@ -72,11 +79,11 @@ fn without_digest(image: &str) -> &str {
     image.split_once('@').map_or(image, |(tagged, _)| tagged)
 }
 
-/// True if two references name the same image. Any tag will do where the default tag is wanted.
-fn is_wanted_image(actual: &str, wanted: &str) -> bool {
+/// True if two references name the same image. Any tag will do for a new image whose default tag is wanted.
+fn is_wanted_image(actual: &str, wanted: &str, is_new: bool) -> bool {
     let references = [actual, wanted].map(|image| ImageReference::parse(without_digest(image)));
     let [Some(actual), Some(wanted)] = references else { return actual == wanted };
-    actual.whole() == wanted.whole() || actual.name().whole() == wanted.whole()
+    actual.whole() == wanted.whole() || is_new && actual.name().whole() == wanted.whole()
 }
 
 /// The published ports as `--publish` takes them, such as `8080:80/tcp`. Their mode is left to the checks of the goal.

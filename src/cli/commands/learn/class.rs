@@ -118,7 +118,9 @@ fn table(all: &[Marked<'_>], locale: Locale) -> Text {
             failed.map(|(check, _)| &check.say).or(report.refusal.as_ref()).or(report.differences.first());
         let first = first.cloned().unwrap_or_default();
         let held = report.checks.iter().filter(|result| result.failure.is_none()).count();
-        let doubt = report.doubt(locale);
+        // A difference from the mission's solution is one more check that has failed.
+        let all_checks = checks.len() + usize::from(!report.differences.is_empty());
+        let remark = report.doubt(locale).or_else(|| report.failed_command(locale));
         let (tone, key, first) = match report.not_understood.first() {
             _ if report.passed() => (Tone::Good, "mission-passes", first),
             Some(line) => (Tone::Plain, "mission-unclear", say!(locale, "mission-unclear-line", line)),
@@ -127,13 +129,13 @@ fn table(all: &[Marked<'_>], locale: Locale) -> Text {
         table.toned_row(vec![
             (Tone::Plain, reports::on_one_line(name)),
             (tone, say!(locale, key)),
-            (Tone::Plain, format!("{held}/{}", checks.len())),
+            (Tone::Plain, format!("{held}/{all_checks}")),
             (Tone::Plain, reports::on_one_line(&first)),
         ]);
-        if doubt.is_some() || !report.differences.is_empty() {
+        if remark.is_some() || !report.differences.is_empty() {
             details.push(Tone::Heading, format!("\n{}\n", reports::on_one_line(name)));
         }
-        for remark in doubt.iter().chain(&report.differences) {
+        for remark in remark.iter().chain(&report.differences) {
             details.append(prose::paragraph("  ", remark));
         }
         for (check, result) in
