@@ -4126,6 +4126,7 @@ mission-not-reached = The goal is not reached yet.
 mission-failed-runs = Fails in { $failed } of { $runs } runs. With seed { $seed }, at { $time } s:
 mission-failed-runs-with = Fails in { $failed } of { $runs } runs. With seed { $seed } and { $values }, at { $time } s:
 mission-stumble = With this seed, your line `{ $line }` failed. Waiting times and placements differ from seed to seed: use names, and wait longer. { $seen }
+mission-failed-command = The line `{ $line }` failed with `{ $error }`.
 mission-no-service = The goal cannot be tested, because the service { $name } was never created.
 mission-differs-missing = The goal needs the service { $service }, which does not exist after your lines.
 mission-differs-extra = The service { $service } is not part of the goal. Remove it.

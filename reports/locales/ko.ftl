@@ -3362,6 +3362,7 @@ mission-not-reached = 아직 목표를 달성하지 못했습니다.
 mission-failed-runs = { $runs }번 중 { $failed }번 실패했습니다. 시드 { $seed }, { $time }초:
 mission-failed-runs-with = { $runs }번 중 { $failed }번 실패했습니다. 시드 { $seed }, { $values }, { $time }초:
 mission-stumble = 이 시드에서는 입력한 `{ $line }` 명령이 실패했습니다. 대기 시간과 배치는 시드마다 다르므로, 이름을 쓰고 더 오래 기다리세요. { $seen }
+mission-failed-command = `{ $line }` 명령이 `{ $error }` 오류로 실패했습니다.
 mission-no-service = { $name } 서비스를 만들지 않아서 목표를 검사할 수 없습니다.
 mission-differs-missing = 목표에는 { $service } 서비스가 필요하지만, 입력한 명령을 실행한 뒤에는 이 서비스가 없습니다.
 mission-differs-extra = { $service } 서비스는 목표에 없습니다. 삭제하세요.

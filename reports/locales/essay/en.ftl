@@ -157,7 +157,7 @@ essay-heartbeat-before =
     A dead machine reports nothing. So each machine sends a *heartbeat* every few seconds, which restarts a timer of about three periods. When that runs out, the manager marks the machine as *Down*. Press the power button of any machine, and then try another period. Messages here take half a second, so that you can watch them; real ones take less than a millisecond.
 essay-heartbeat-slider = Period { $seconds } s
 essay-heartbeat-crash = Pull a plug
-essay-heartbeat-outage = Outage, period { $seconds } s
+essay-heartbeat-outage = Replacement, period { $seconds } s
 essay-heartbeat-after =
     The repair was quick. Most of the outage was spent finding out. Swarm’s default of five seconds means 9 to 17 seconds of a wrong record.
     So why not give up after one second? Because silence does not always mean death.

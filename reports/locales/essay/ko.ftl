@@ -154,7 +154,7 @@ essay-heartbeat-before =
     죽은 머신은 아무것도 보고하지 않습니다. 그래서 머신마다 몇 초에 한 번 *하트비트*를 보내고, 그때마다 약 세 주기짜리 타이머가 다시 시작됩니다. 타이머가 끝나면 매니저는 그 머신을 *Down*으로 기록합니다. 아무 머신이나 전원 버튼을 눌러 보고, 다른 주기로도 해 보세요. 여기서는 눈으로 볼 수 있도록 메시지가 0.5초 걸리지만, 실제로는 1밀리초도 걸리지 않습니다.
 essay-heartbeat-slider = 주기 { $seconds }초
 essay-heartbeat-crash = 플러그 뽑기
-essay-heartbeat-outage = 장애 시간, 주기 { $seconds }초
+essay-heartbeat-outage = 교체까지, 주기 { $seconds }초
 essay-heartbeat-after =
     복구 자체는 빨랐습니다. 장애 시간의 대부분은 알아채는 데 쓰였습니다. Swarm의 기본값인 5초에서는 기록이 9초에서 17초 동안 틀립니다.
     그렇다면 왜 1초 만에 포기하지 않을까요? 조용하다고 늘 죽은 것은 아니기 때문입니다.

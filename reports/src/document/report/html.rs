@@ -182,7 +182,7 @@ impl<'a> Writer<'a> {
                 let meaning = escape(meaning);
                 self.html += &format!(
                     "<figure><figcaption>{meaning}</figcaption>\n\
-                     <div role=\"img\" aria-label=\"{meaning}\" tabindex=\"0\">{svg}</div></figure>\n"
+                     <div role=\"img\" aria-label=\"{meaning}\">{svg}</div></figure>\n"
                 );
             }
         }

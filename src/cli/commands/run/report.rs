@@ -25,6 +25,8 @@ const METRICS_CSV: &str = "metrics.csv";
 const OPEN_METRICS: &str = "metrics.txt";
 pub(super) const PAGE: &str = "report.html";
 const HARM_MEANING: &str = "How lost requests and downtime add up over the run.";
+/// The page leaves this chart out, because its incidents have the same bars.
+const RECOVERIES_CHART: &str = "recoveries.svg";
 
 /// The files that a report may write in this folder.
 pub(super) fn names(folder: &Path) -> Vec<String> {
@@ -88,7 +90,9 @@ pub(super) fn write_files(
         match svg {
             Some(svg) => {
                 transaction.write(&file, &svg)?;
-                charts.push(Part::Chart { meaning: meaning.to_owned(), svg });
+                if name != RECOVERIES_CHART {
+                    charts.push(Part::Chart { meaning: meaning.to_owned(), svg });
+                }
             }
             None if had_report => transaction.remove_chart(&file)?,
             None => {}

@@ -75,7 +75,10 @@ function taskLabel(run: Run, { kind, tasks }: Transfer): Flight['label'] {
   const stopped = tasks.find(([, state]) => state === State.Shutdown);
   const task = stopped ?? tasks.find(([, state]) => state === State.Running);
   if (!task) return undefined;
-  return { key: `essay-message-${kind}-${stopped ? 'stop' : 'run'}`, name: run.nameOf(`t${task[0]}`) };
+  // In an update, the old and the new task have the same name.
+  const version = /:(\d+)$/.exec(run.imageOfTask(task[0]))?.[1];
+  const name = run.nameOf(`t${task[0]}`) + (version ? ` v${version}` : '');
+  return { key: `essay-message-${kind}-${stopped ? 'stop' : 'run'}`, name };
 }
 
 function labelOf(run: Run, transfer: Transfer): Flight['label'] {

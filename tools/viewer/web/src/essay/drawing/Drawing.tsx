@@ -66,7 +66,8 @@ function cutSwitches(scene: Scene, layout: Layout, { setCut }: Controls): Switch
 function besideLink(start: Point, end: Point): Point {
   const { x, y } = between(start, end, 0.5);
   if (start.x === end.x) return { x: x + 28, y };
-  if (start.y === end.y) return { x, y: y + 25 };
+  // Other links cross a level one in its middle.
+  if (start.y === end.y) return { x: Math.abs(end.x - start.x) > 200 ? x - 65 : x, y: y + 25 };
   return { x: x + 17 * Math.sign(end.x - start.x), y: y - 20 };
 }
 

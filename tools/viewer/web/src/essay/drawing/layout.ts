@@ -108,7 +108,8 @@ export function endsOfLink(scene: Scene, layout: Layout, from: number, to: numbe
     return [{ ...sideFacing(start, end), y: start.y + HEADER / 2 }, { x: centreOf(end).x + (outwards * end.width) / 4, y: end.y }];
   }
   const { x } = centreOf(start);
-  const inset = 24;
+  // The links of the upper manager have to pass between the two others. Theirs end far apart, so that they can cross.
+  const inset = scene.managers[0]?.id === from ? 24 : end.width / 2;
   return [{ x, y: bottom }, { x: Math.min(Math.max(x, end.x + inset), end.x + end.width - inset), y: end.y }];
 }
 
