@@ -161,6 +161,19 @@ fn what_docker_refuses_fails_and_what_only_the_lab_refuses_is_unclear() {
 }
 
 #[test]
+fn the_first_failed_docker_line_is_named_unless_the_goal_is_reached() {
+    let create = "docker service create --name cache --replicas 2 --reserve-memory 3g cache";
+    let solutions = [
+        "docker service scale one=2\ndocker service scale two=2",
+        &format!("docker service scale three=2\n{create}"),
+    ];
+    let (results, ran) = marks("where-tasks-go", &solutions);
+    assert_eq!(results, ["FAIL", "pass"]);
+    reads(&ran, &["The line `docker service scale one=2` failed with"]);
+    assert_eq!(ran.stdout.matches("failed with").count(), 1, "{}", ran.stdout);
+}
+
+#[test]
 fn a_solution_must_leave_the_services_of_the_reference_solution() {
     let create = "docker service create --name cache --replicas 2 --reserve-memory 3g";
     let solutions = [

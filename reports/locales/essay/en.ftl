@@ -74,6 +74,7 @@ essay-legend-heartbeat = heartbeat
 essay-legend-assignment = assignment
 essay-legend-report = report
 essay-legend-timeout = timeout
+essay-legend-unrecorded = running, but given up
 essay-legend-raft-heartbeat = leader’s heartbeat
 essay-legend-entries = log entry
 essay-legend-election = election timeout

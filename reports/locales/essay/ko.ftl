@@ -74,6 +74,7 @@ essay-legend-heartbeat = 하트비트
 essay-legend-assignment = 할당
 essay-legend-report = 보고
 essay-legend-timeout = 타임아웃
+essay-legend-unrecorded = 실행 중이지만 포기됨
 essay-legend-raft-heartbeat = 리더의 하트비트
 essay-legend-entries = 로그 항목
 essay-legend-election = 선거 타임아웃

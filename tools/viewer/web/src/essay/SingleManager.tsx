@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { t } from '../words';
 import { singleManagerCaption } from './captions';
 import { Drawing } from './drawing/Drawing';
-import { Legend } from './drawing/Messages';
+import { ContainerSigns, Legend } from './drawing/Messages';
 import { type Experiment, SECOND } from './experiment';
 import { Figure } from './Figure';
 import { captionText, Counts, type Recovery, RecoveryBars } from './Readouts';
@@ -33,7 +33,9 @@ export function SingleManagerFigure({ name, experiment, scene, service, recoveri
         <>
           <Counts desired={scene.desired} recorded={scene.recorded} actual={scene.actual} scale={{ run: scale }} />
           <Drawing scene={scene} label={t('essay-drawing')} controls={swarmControls(experiment)} />
-          <Legend kinds={['heartbeat', 'assignment', 'report']} ring={t('essay-legend-timeout')} />
+          <Legend kinds={['heartbeat', 'assignment', 'report']} ring={t('essay-legend-timeout')}>
+            <ContainerSigns />
+          </Legend>
           <RecoveryBars recoveries={recoveries} shortestScale={20 * SECOND} />
         </>
       )}

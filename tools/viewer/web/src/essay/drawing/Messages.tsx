@@ -1,4 +1,5 @@
 /** The links of the drawing, the messages on them, and the legend of their signs. */
+import type { ComponentChildren } from 'preact';
 import { t } from '../../words';
 import { between, type Point } from './layout';
 import type { Message, MessageKind } from './scene';
@@ -64,8 +65,33 @@ export function MessageView({ message, ends: [from, to], width }: { message: Mes
   );
 }
 
-/** Explains the signs of some kinds of messages, and the ring. */
-export function Legend({ kinds, ring }: { kinds: MessageKind[]; ring: string }) {
+/** The two looks of a container that its colour does not explain. */
+export function ContainerSigns() {
+  return (
+    <>
+      <li>
+        <svg class="drawing" viewBox="-9 -9 18 18" aria-hidden="true">
+          <g class="container is-starting">
+            <rect x={-7} y={-5} width={14} height={10} rx={2} />
+          </g>
+        </svg>
+        {t('essay-tile-starting')}
+      </li>
+      <li>
+        <svg class="drawing" viewBox="-9 -9 18 18" aria-hidden="true">
+          <g class="container">
+            <rect class="halo" x={-8} y={-6} width={16} height={12} rx={3} />
+            <rect x={-5.5} y={-3.5} width={11} height={7} rx={1} />
+          </g>
+        </svg>
+        {t('essay-legend-unrecorded')}
+      </li>
+    </>
+  );
+}
+
+/** Explains the signs of some kinds of messages, and the ring. The children are further items. */
+export function Legend({ kinds, ring, children }: { kinds: MessageKind[]; ring: string; children?: ComponentChildren }) {
   return (
     <ul class="essay-legend">
       {kinds.map((kind) => (
@@ -87,6 +113,7 @@ export function Legend({ kinds, ring }: { kinds: MessageKind[]; ring: string }) 
         </svg>
         {ring}
       </li>
+      {children}
     </ul>
   );
 }
