@@ -1,6 +1,6 @@
 # Plans each merge request, keeps one comment up to date, and fails only for a new problem.
 # SWARM_SIM_REPOSITORY has the Git URL of swarm-sim, and PLAN_TOKEN a project access token of the scope `api`.
-# Replace VERSION with the tag of a release.
+# Replace VERSION with a tag or commit of that repository.
 plan:
   image: rust:latest
   rules:
@@ -10,7 +10,7 @@ plan:
   script:
     - apt-get update && apt-get install -y jq
     # Builds only if the cached program is of another commit.
-    - cargo install --locked --root .swarm-sim --git "$SWARM_SIM_REPOSITORY" --tag VERSION swarm-sim
+    - cargo install --locked --root .swarm-sim --git "$SWARM_SIM_REPOSITORY" --rev VERSION swarm-sim
     - |
       base=$CI_MERGE_REQUEST_DIFF_BASE_SHA
       if [ "$CI_MERGE_REQUEST_EVENT_TYPE" != detached ]; then base=HEAD^1; fi

@@ -18,7 +18,7 @@ impl Block {
     }
 
     fn is_heading(&self) -> bool {
-        !self.text.starts_with(' ') && self.text.ends_with(":\n")
+        self.text.starts_with(char::is_uppercase) && self.text.ends_with(":\n")
     }
 }
 
