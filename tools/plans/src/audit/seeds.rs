@@ -21,7 +21,9 @@ use super::trial::{self, Outcome};
 use crate::trial::in_parallel;
 
 /// The number of seeds of a repeated event, including that of its first trial.
-pub(super) const SEEDS: u64 = 3;
+const SEEDS: u64 = 3;
+/// The number of seeds of the events that vary least.
+pub(super) const SEEDS_MIN: u64 = 2;
 /// The number of seeds of the election, which varies most.
 pub(super) const SEEDS_MAX: u64 = 5;
 /// An event of up to so many simulated events and requests is always repeated.
@@ -146,7 +148,7 @@ impl Trials<'_> {
         let election = self.election();
         for (index, needs_users) in selection {
             let event = &self.events[index];
-            for seed in 1..if election == Some(index) { SEEDS_MAX } else { SEEDS } {
+            for seed in 1..if election == Some(index) { SEEDS_MAX } else { seed_count(event.kind) } {
                 runs.push((index, seed, needs_users && event.has_users() && seed < SEEDS));
             }
             self.repetitions.insert(index, Vec::new());
@@ -223,6 +225,14 @@ impl Trials<'_> {
             }
         }
         seconds
+    }
+}
+
+/// With how many seeds an event is tried, unless it is the election.
+fn seed_count(kind: Kind) -> u64 {
+    match kind {
+        Kind::BrokenImage | Kind::MissingImage | Kind::EngineRestart => SEEDS_MIN,
+        Kind::Nothing | Kind::Loss | Kind::Drain | Kind::ColdStart | Kind::Update => SEEDS,
     }
 }
 

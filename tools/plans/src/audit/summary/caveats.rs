@@ -10,7 +10,7 @@ use crate::audit::data::data_harm;
 use crate::audit::events::Kind;
 use crate::audit::harm::{Case, is_replaced_needlessly};
 use crate::audit::model::{Model, Service};
-use crate::audit::seeds::{SEEDS, SEEDS_MAX};
+use crate::audit::seeds::{SEEDS_MAX, SEEDS_MIN};
 use crate::audit::trial::{RATE, REQUEST_TIMEOUT};
 use crate::audit::{Trials, broken};
 use crate::inputs::{NODES_WITH_REQUESTS, shown};
@@ -149,7 +149,7 @@ pub(super) fn assumptions(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
         format!("After a cold start without the registry, tasks of {names} may be rejected for a while, until they get a node that has their image.")
     }));
     assumptions.push("One fault happens at a time: `swarm-sim storm` also tries network partitions and faults that overlap.".to_owned());
-    assumptions.push(format!("The worst event of each row, and harmless events that end tasks, are tried with {SEEDS} to {SEEDS_MAX} seeds. Most repetitions judge only downtime and data."));
+    assumptions.push(format!("The worst event of each row, and harmless events that end tasks, are tried with {SEEDS_MIN} to {SEEDS_MAX} seeds. Most repetitions judge only downtime and data."));
     assumptions.push("Times are those of the trials, and no upper bounds. Those of a fix are from one run with that fix alone.".to_owned());
     let mut specs: Vec<ServiceSpec> =
         model.services.values().map(|service| (*service.spec).clone()).collect();
