@@ -18,7 +18,7 @@ fn one_node_and_a_service_with_data_take_one_line() {
         outage adds no downtime to a node failure or cold start.
         Inherent in this setup: nothing runs while the only node is down; a bad release interrupts a service
         with data (web).
-        16 trials; pull and start times are assumed.
+        14 trials; pull and start times are assumed.
         --details shows all causes, commands and assumptions; --scenarios DIR writes the runs.
     "#]]
     .assert_eq(&ran.stdout);

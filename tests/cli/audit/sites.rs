@@ -179,7 +179,7 @@ fn closing_remarks_make_room_for_problems() {
         Fine: the loss of any other node; a new leader is elected in 12 to 26 s (5 seeds); a registry outage
         adds no downtime to a node failure; a bad release of front.
         Inherent in this setup: a bad release interrupts a service with data (db).
-        38 trials; pull and start times are assumed. Judged by their downtime, without requests: app and db.
+        37 trials; pull and start times are assumed. Judged by their downtime, without requests: app and db.
         Not checked for data (unknown image, no volume): app.
         --details shows all causes, commands and assumptions; --scenarios DIR writes the runs.
     "#]]
