@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import time
+from functools import partial
 
 from case import Case, expect_database_on_w1, start_database_on_w1, wait_until_stuck
 from live_doctor import Doctor, first_commands
@@ -101,11 +102,17 @@ def all_locked(swarm: Swarm, doctor: Doctor) -> None:
     doctor.finds("locked")
     swarm.unlock(MANAGERS, key)
     swarm.wait_for_nodes()
-    # An engine that is unlocked before the swarm has a leader may never start its gossip. A restart repairs that.
+    # An engine that was unlocked may never start its gossip. A restart without a lock repairs that.
+    swarm.turn_off_autolock()
     for name in MANAGERS:
-        swarm.lock_and_restart([name])
-        swarm.unlock([name], key)
+        swarm.nodes[name].power_off()
+        swarm.nodes[name].power_on()
+        wait_until(f"{name} gossips", partial(has_peers, swarm, name))
         swarm.wait_for_nodes()
+
+
+def has_peers(swarm: Swarm, name: str) -> bool:
+    return bool(swarm.nodes[name].get("/networks/ingress").get("Peers"))
 
 
 def port_2377_closed(swarm: Swarm, doctor: Doctor) -> None:

@@ -17,6 +17,7 @@ from hosts import Host, address
 from processes import run, wait_until
 
 MANAGERS = ["m1", "m2", "m3"]
+NODE_KEY = "docker/swarm/certificates/swarm-node.key"
 WORKERS = ["w1", "w2"]
 REGISTRY_PORT = 5000
 REGISTRY = f"registry.test:{REGISTRY_PORT}"
@@ -95,14 +96,18 @@ class Swarm:
         key = self.docker("swarm unlock-key --quiet")
         # Each manager encrypts its own key when it hears of the change.
         for name in names:
-            file = self.nodes[name].disk / "docker/swarm/certificates/swarm-node.key"
-            wait_until(f"the key of {name} is encrypted", partial(is_encrypted, file))
+            wait_until(f"the key of {name} is encrypted", partial(is_encrypted, self.nodes[name].disk / NODE_KEY))
         for name in names:
             self.nodes[name].power_off()
         for name in names:
             self.nodes[name].power_on()
             wait_until(f"{name} is locked", partial(is_locked, self.nodes[name]))
         return key
+
+    def turn_off_autolock(self) -> None:
+        self.docker("swarm update --autolock=false")
+        keys = [self.nodes[name].disk / NODE_KEY for name in MANAGERS]
+        wait_until("no manager's key is encrypted", lambda: not any(map(is_encrypted, keys)))
 
     def unlock(self, names: list[str], key: str) -> None:
         """`swarm unlock` waits for a leader, so all managers get it at the same time."""
