@@ -45,8 +45,8 @@ pub struct Base {
     cluster: Mutex<Box<Cluster>>,
     /// It only runs when a trial has found downtime, and only as far as trials have asked.
     control: Mutex<Option<ControlRun>>,
-    /// The same cluster with another seed, at the same time.
-    twin: Option<Arc<Base>>,
+    /// The base of the first seed, if this one repeats it with a further seed. Its control run can replace the one of this base.
+    first_seed_base: Option<Arc<Base>>,
 }
 
 /// A fork to which nothing is done.
@@ -59,14 +59,14 @@ impl Base {
     /// Keeps a cluster as it is now.
     #[must_use]
     pub fn new(cluster: Cluster) -> Self {
-        Base { cluster: Mutex::new(Box::new(cluster)), control: Mutex::new(None), twin: None }
+        Base { cluster: Mutex::new(Box::new(cluster)), control: Mutex::new(None), first_seed_base: None }
     }
 
-    /// Keeps a cluster that differs from a `twin` only in its seed. A seed decides when a program ends by itself, but not whether. So
-    /// this cluster needs no control run while that of its twin has no outage.
+    /// Keeps a cluster that differs from that of `first` only in its seed. A seed decides when a program ends by itself, but not
+    /// whether. So this cluster needs no control run while that of `first` has no outage.
     #[must_use]
-    pub fn with_twin(cluster: Cluster, twin: &Arc<Base>) -> Self {
-        Base { twin: Some(Arc::clone(twin)), ..Base::new(cluster) }
+    pub fn with_further_seed(cluster: Cluster, first: &Arc<Base>) -> Self {
+        Base { first_seed_base: Some(Arc::clone(first)), ..Base::new(cluster) }
     }
 
     /// A copy of the cluster.
@@ -78,9 +78,9 @@ impl Base {
     /// The outages that services have anyway, at least until `end`.
     pub(crate) fn outages_without_actions(&self, end: SimTime) -> Outages {
         if self
-            .twin
+            .first_seed_base
             .as_ref()
-            .is_some_and(|twin| twin.outages_without_actions(end + CONTROL_MARGIN).is_empty())
+            .is_some_and(|first| first.outages_without_actions(end + CONTROL_MARGIN).is_empty())
         {
             return Outages::new();
         }

@@ -279,7 +279,7 @@ impl Model {
         let has_same_placement =
             judged.all(|(name, service)| trial::hosts_of(&cluster, name) == service.hosts);
         (has_same_placement && cluster.leader() == self.leader.as_deref())
-            .then(|| Base::with_twin(cluster, &self.base))
+            .then(|| Base::with_further_seed(cluster, &self.base))
     }
 
     /// True if the inputs give the node of each task, so that other ties only affect the tasks after an event.
