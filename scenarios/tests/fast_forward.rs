@@ -162,6 +162,24 @@ until: 100d"
 }
 
 #[test]
+fn a_long_election_is_simulated_and_a_hopeless_one_is_skipped_in_the_end() {
+    let simulated = |faults: &str| {
+        let text = format!(
+            "name: election\ncluster: {{ managers: [m1, m2, m3] }}\ntimeline: [{faults}]\nuntil: 10h"
+        );
+        let skipped = outcome(&text, 1, true).simulation.skipped_time().expect("it has fast-forward");
+        36_000 - skipped.as_secs()
+    };
+    let without_majority = simulated("{ at: 10s, fault: { crash: [m1, m2] } }");
+    assert!(without_majority < 400, "{without_majority} s");
+    // Each manager looks for the others at their old addresses.
+    let moves = (1..=3).map(|n| format!("{{ at: 60s, fault: {{ restart: m{n}, ip: 10.9.0.{n} }} }}"));
+    let moves = moves.collect::<Vec<_>>().join(", ");
+    let with_majority = simulated(&format!("{{ at: 10s, fault: {{ crash: all }} }}, {moves}"));
+    assert!((960..1_300).contains(&with_majority), "{with_majority} s");
+}
+
+#[test]
 fn long_timers_fire_as_in_an_exact_run() {
     let text = "name: timers
 cluster: { managers: 1, workers: 2 }

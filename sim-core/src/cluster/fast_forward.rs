@@ -7,9 +7,10 @@
 //!
 //! The clock itself runs as usual, so whatever depends on the age of something is right after a jump.
 //! Requests take their own shortcuts, in `traffic::bulk`.
-use super::{Power, SimulatedCluster, is_liveness, quiet};
+use super::{Power, SimulatedCluster, View, is_liveness, quiet};
 use crate::kernel::{Ppm, SimDuration, SimTime, SortIndirect};
 use crate::model::hindrance::{Hindrance, Hindrances};
+use crate::model::obstacle::Obstacle;
 use crate::model::{
     ExtendedFact, ExtendedRecord, Fact, FactRecord, HostId, ProxyFact, RaftRole, SessionEvent,
 };
@@ -28,6 +29,9 @@ const QUIET_TIME_OF_GOSSIP: SimDuration = SimDuration::from_secs(10);
 /// How long neither nodes nor gossip must have changed while nodes disagree. They can take minutes to agree, and behind a partition
 /// never do.
 const QUIET_TIME_WITHOUT_AGREEMENT: SimDuration = SimDuration::from_secs(900);
+/// How long a majority of the managers must have failed to elect a leader. An election can take minutes, and between managers with
+/// wrong addresses it never ends.
+const QUIET_TIME_OF_ELECTION: SimDuration = SimDuration::from_secs(900);
 /// How often the periodic events must come round after that. The timer of a deadline first fires too early.
 const ROUNDS: u8 = 2;
 /// How long before a fixed event a jump ends.
@@ -239,8 +243,17 @@ impl SimulatedCluster {
         if effects.now() < state.last_node_change + quiet_time {
             return Some(state.last_node_change + quiet_time);
         }
+        if effects.now() < state.last_node_change + QUIET_TIME_OF_ELECTION && self.is_electing(effects) {
+            return Some(effects.now() + JUMP_MIN);
+        }
         state.node_rounds += 1;
         (state.node_rounds <= ROUNDS).then(|| self.end_of_round(effects, |_| true).unwrap_or(effects.now()))
+    }
+
+    /// True if a majority of the managers is connected, and has no leader.
+    fn is_electing(&self, effects: &Effects) -> bool {
+        let mut members = 0;
+        View::of_observer(self, effects).obstacle_of_managers(&mut members) == Some(Obstacle::NoLeader)
     }
 
     /// Until when to wait for what follows from a change of tasks.
