@@ -14,5 +14,6 @@ until: 150s
 expect:
   - { always: [ 1s, 80s ], service: db, alive: 1 }
   - { at: 81s, service: db, alive: 0, because: "After 80 s, the 2 GiB are full, and the database is the largest process." }
-  - { always: [ 1s, 115s ], service: app, running: 1, tasks: 1, because: "The service that leaks is smaller, and lives on." }
-  - { always: [ 135s, 150s ], service: db, running: 1, because: "At last the leak has outgrown the database, and was killed itself." }
+  - { always: [ 1s, 97s ], service: app, running: 1, tasks: 1, because: "The service that leaks is smaller, and lives on." }
+  - { between: [ 97s, 105s ], service: app, alive: 0, because: "The leak has half of the memory, so the starting database cannot get as large." }
+  - { always: [ 105s, 150s ], service: db, running: 1, because: "At last the leak was killed itself, and the database fits." }

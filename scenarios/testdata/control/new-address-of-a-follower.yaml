@@ -9,7 +9,7 @@ timeline:
   - { at: 150s, docker: "node promote m3" }
 until: 190s
 expect:
-  - { at: 99s, node: m3, status: Down, manager: Unreachable }
-  - { at: 99s, cluster: { leader: [ m1, m2 ], ready: 2 } }
+  - { at: 99s, node: m3, manager: Unreachable, because: "Its node is Down or Ready, depending on the manager that its agent has drawn." }
+  - { at: 99s, cluster: { leader: [ m1, m2 ] } }
   - { at: 149s, node: m3, status: Ready, manager: none }
   - { at: 190s, node: m3, status: Ready, manager: Reachable }

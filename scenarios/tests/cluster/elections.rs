@@ -4,7 +4,7 @@ use std::sync::Arc;
 use proptest::prelude::*;
 use scenarios::cluster::{Cluster, millis, secs};
 use sim_core::kernel::SimTime;
-use sim_core::model::{Fact, RaftRole};
+use sim_core::model::{Fact, NodeState, RaftRole};
 use sim_core::{NoObserver, Simulation};
 
 use super::{are_level, cluster, each};
@@ -155,6 +155,25 @@ fn a_manager_that_boots_after_a_power_loss_is_back_about_when_it_was_on_real_eng
         }
         assert!(swarm.managers().len() == 3 && are_level(&swarm), "{row:?}");
     }
+}
+
+/// Its agent draws one of three managers. On real engines, the node was Ready that early in 8 of 10 boots.
+#[test]
+fn the_node_of_a_booted_manager_is_ready_before_that_manager_in_two_of_three_boots() {
+    let mut early = 0;
+    each(0..60, |seed| {
+        let mut swarm = cluster(3, 0, seed);
+        swarm.run_for(secs(30));
+        swarm.fault("crash: manager-3, for: 30s")?;
+        swarm.run_for(secs(29));
+        assert_eq!(swarm.node("manager-3"), Some(NodeState::Down));
+        swarm.run_for(secs(8));
+        early += u32::from(swarm.node("manager-3") == Some(NodeState::Ready));
+        swarm.run_for(secs(200));
+        assert_eq!(swarm.node("manager-3"), Some(NodeState::Ready));
+        Ok(())
+    });
+    assert!((30..=50).contains(&early), "{early} of 60");
 }
 
 #[test]

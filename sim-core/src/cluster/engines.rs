@@ -51,12 +51,17 @@ impl SimulatedCluster {
 
     /// Starts a new engine process. Its components follow at once, unless there are old containers to stop.
     pub(crate) fn start_engine(&mut self, id: HostId, effects: &mut Effects) {
+        let boots = self.host(id).power == Power::Off;
         self.stall_connections_to(id, effects);
         self.host_mut(id).node.take_next_address(effects);
         self.host_mut(id).start_process(effects);
         self.begin_networks(id, effects);
         self.restore_standalone(id, effects);
         self.continue_start(id, effects);
+        // Every real engine starts like this. It matters after a boot, when the own manager is the slower way to the leader.
+        if boots && let Some(agent) = &mut self.host_mut(id).node.agent {
+            agent.session.start_before_local_manager();
+        }
     }
 
     /// Starts the components of a new engine process as soon as the containers of its predecessor have ended.

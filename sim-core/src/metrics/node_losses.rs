@@ -77,7 +77,7 @@ impl NodeLosses {
             faults.find(|fault| stops_heartbeats(&fault.kind, client, objects)).map(|fault| fault.id)
         };
         let mut last = closed_by(host, leader)?;
-        // The agent of a manager only talks to its own manager. A link to an earlier leader may have served it, though.
+        // The agent of a manager only turns to its own manager. A link to an earlier leader may have served it, though.
         if took_over < last && conditions.managers().any(|manager| manager == host) {
             return Some(last);
         }

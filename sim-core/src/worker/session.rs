@@ -7,8 +7,8 @@
 //!    └──── back-off ─────────┴─────────────────────────────────┘ and reports failed
 //! ```
 //!
-//! The manager is chosen before the delay begins. A host with its own manager never connects to another, even if its
-//! manager cannot reach a leader. Losing the session does not affect tasks.
+//! The manager is chosen before the delay begins. Except for the first attempt after a boot, a host with its own manager
+//! never connects to another, even if its manager cannot reach a leader. Losing the session does not affect tasks.
 mod errors;
 mod phase;
 
@@ -120,6 +120,17 @@ impl Session {
         (self.id, self.backoff) = (None, SimDuration::ZERO);
         self.wanted_by = effects.cause();
         self.open_after(SimDuration::ZERO, effects);
+    }
+
+    /// Draws the manager for the first attempt of a process among all known ones, because the agent starts before the
+    /// socket of its own manager is open.
+    pub(crate) fn start_before_local_manager(&mut self) {
+        if let Phase::Waiting { peer, .. } = &mut self.phase
+            && self.local_manager
+            && self.remotes.known().iter().any(|manager| *manager != self.host)
+        {
+            *peer = self.remotes.choose(None, &mut self.streams.manager_choice);
+        }
     }
 
     /// Puts the session into its state at the start of a run: open.

@@ -40,6 +40,13 @@ pub(super) struct HostMemory {
     timer: Option<TimerId>,
 }
 
+/// A program that is taking its initial memory.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Newcomer {
+    task: TaskId,
+    started_by: FactId,
+}
+
 impl Usage {
     fn parts_at(self, time: SimTime) -> u128 {
         self.parts.saturating_add(self.growth.saturating_mul(time.since(self.since).as_nanos().into()))
@@ -66,9 +73,8 @@ impl RunningProgram {
         u64::try_from(limits.memory_bytes).ok().filter(|bytes| *bytes > 0)
     }
 
-    /// The kernel's `oom_badness`, in bytes. `None` if the program cannot be chosen.
-    fn badness(&self, host_bytes: u64, now: SimTime) -> Option<i128> {
-        let used = self.memory?.bytes_at(now);
+    /// The kernel's `oom_badness` with `used` bytes, in bytes. `None` if the program cannot be chosen.
+    fn badness(&self, used: u64, host_bytes: u64) -> Option<i128> {
         let adjustment = ContainerOptions::of(&self.task.spec.container).oom_score_adj;
         (adjustment > SCORE_ADJ_MIN)
             .then(|| i128::from(used) + i128::from(adjustment) * i128::from(host_bytes / 1000))
@@ -147,44 +153,55 @@ impl SimulatedCluster {
         // A program cannot get to a limit that is above the memory of its host.
         let limit = limit.filter(|limit| *limit <= host_bytes);
         if let Some(limit) = limit.filter(|limit| usage.exceeds(*limit, now) == Some(now)) {
-            return self.kill_for_memory(task, OomScope::Container, limit, started_by, effects);
+            effects.set_cause(started_by);
+            return self.kill_for_memory(task, OomScope::Container, limit, effects);
         }
         let bounds = [limit, wanted.ceiling].into_iter().flatten();
         if let Some(next) = bounds.filter_map(|bytes| usage.exceeds(bytes, now)).min() {
             self.programs_mut().wake(task, ProgramTimer::Memory(task), next, effects);
         }
         if is_first {
-            self.relieve_host(host, Some(started_by), effects);
+            self.relieve_host(host, Some(Newcomer { task, started_by }), effects);
         }
     }
 
-    /// Kills processes until the others fit into the memory of a host. `newcomer` is the start of the program that has
-    /// just taken its memory.
-    pub(super) fn relieve_host(&mut self, host: HostId, newcomer: Option<FactId>, effects: &mut Effects) {
+    /// Kills processes until the others fit into the memory of a host.
+    pub(super) fn relieve_host(&mut self, host: HostId, newcomer: Option<Newcomer>, effects: &mut Effects) {
         let now = effects.now();
         loop {
-            let programs = self.programs();
-            let HostMemory { bytes, usage, .. } = programs.memory[&host];
+            let HostMemory { bytes, usage, .. } = self.programs().memory[&host];
             if usage.exceeds(bytes, now) != Some(now) {
                 return;
             }
-            let rate = |task| Some((self.program(task).badness(bytes, now)?, task));
-            let Some((_, victim)) = programs.on_host(host).filter_map(rate).max() else { return };
-            let because = newcomer.unwrap_or(self.program(victim).started_by);
-            self.kill_for_memory(victim, OomScope::Host, bytes, because, effects);
+            let shares = self.shares_of_full_host(host, newcomer, now);
+            let rate = |share: &MemoryShare| {
+                Some((self.program(share.task).badness(share.used_bytes, bytes)?, share.task))
+            };
+            let Some((_, victim)) = shares.iter().filter_map(rate).max() else { return };
+            let because = newcomer.map_or(self.program(victim).started_by, |newcomer| newcomer.started_by);
+            effects.set_cause(because);
+            record_spared(shares, victim, effects);
+            self.kill_for_memory(victim, OomScope::Host, bytes, effects);
         }
     }
 
-    /// Records the largest programs of a host besides the victim.
-    fn record_shares(&self, host: HostId, victim: TaskId, effects: &mut Effects) {
-        let now = effects.now();
-        let share = |task| Some(MemoryShare { task, used_bytes: self.program(task).memory?.bytes_at(now) });
-        let mut shares: Vec<MemoryShare> =
-            self.programs().on_host(host).filter(|task| *task != victim).filter_map(share).collect();
-        shares.sort_by_key(|share| std::cmp::Reverse(share.used_bytes));
-        for share in shares.into_iter().take(MemoryShare::RECORDED_MAX) {
-            effects.extended_fact(ExtendedFact::MemoryInUse { share });
+    /// What each program has when its host runs out of memory. A newcomer has got only what was free.
+    fn shares_of_full_host(
+        &self,
+        host: HostId,
+        newcomer: Option<Newcomer>,
+        now: SimTime,
+    ) -> Vec<MemoryShare> {
+        let HostMemory { bytes, usage, .. } = self.programs().memory[&host];
+        let lacking = usage.bytes_at(now).saturating_sub(bytes);
+        let mut shares = Vec::new();
+        for task in self.programs().on_host(host) {
+            let Some(memory) = self.program(task).memory else { continue };
+            let is_newcomer = newcomer.is_some_and(|newcomer| newcomer.task == task);
+            let withheld = if is_newcomer { lacking } else { 0 };
+            shares.push(MemoryShare { task, used_bytes: memory.bytes_at(now).saturating_sub(withheld) });
         }
+        shares
     }
 
     fn kill_for_memory(
@@ -192,15 +209,10 @@ impl SimulatedCluster {
         task: TaskId,
         scope: OomScope,
         available_bytes: u64,
-        because: FactId,
         effects: &mut Effects,
     ) {
         let (program, is_child) = (self.program(task), self.memory_use(task).in_child);
         let (host, used_bytes) = (program.host, program.memory.unwrap_or_default().bytes_at(effects.now()));
-        effects.set_cause(because);
-        if scope == OomScope::Host {
-            self.record_shares(host, task, effects);
-        }
         let kill = OomKill { task, host, scope, available_bytes, used_bytes, is_child };
         effects.extended_fact(ExtendedFact::OutOfMemory { kill });
         let (now, agent) = (effects.now(), self.host(host).node.agent.as_ref());
@@ -215,5 +227,14 @@ impl SimulatedCluster {
         let programs = self.programs_mut();
         programs.set_usage(task, None, effects);
         programs.cancel(task, ProgramTimer::Memory(task), effects);
+    }
+}
+
+/// Records the largest programs of a host besides the victim.
+fn record_spared(mut shares: Vec<MemoryShare>, victim: TaskId, effects: &mut Effects) {
+    shares.retain(|share| share.task != victim);
+    shares.sort_by_key(|share| std::cmp::Reverse(share.used_bytes));
+    for share in shares.into_iter().take(MemoryShare::RECORDED_MAX) {
+        effects.extended_fact(ExtendedFact::MemoryInUse { share });
     }
 }
