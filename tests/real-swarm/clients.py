@@ -19,7 +19,7 @@ from processes import Failure
 from recording import CommandResult
 from registry import fresh_token, registries_of
 from sampler import Sampler
-from script import Client, Command
+from script import Client, Command, expected_commands
 from stage import Stage
 from values import newest_task
 
@@ -47,8 +47,7 @@ class Clients:
         self.folder = folder
         self.results: list[CommandResult] = []
         self.tokens = {"foreign-worker-token": FOREIGN_TOKEN, "foreign-manager-token": FOREIGN_TOKEN}
-        subjects = [expectation["subject"] for expectation in stage.script["expectations"]]
-        self.judged = {number for subject in subjects for number in subject.get("ids", [])}
+        self.judged = expected_commands(stage.script)
 
     def run(self, client: Client) -> None:
         """As in the simulator, a command follows the last one even if that still waits for its tasks."""

@@ -11,13 +11,15 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from recording import Recording
-from script import Condition, Expectation, Script, change_times
+from script import Condition, Expectation, Script, change_times, expected_commands, needs_containers
 from values import Values, periods
 
 # Seconds. Where the next step follows closely, `LATE_MIN` is left of the slack.
 LATE = 10
 LATE_MIN = 2
 EARLY = 2
+# So many characters of the output of a command are shown.
+OUTPUT_MAX = 300
 NO_REQUESTS = "requests are not sent, since the routing mesh and virtual addresses need IPVS"
 
 
@@ -63,6 +65,20 @@ class Slack:
         return min(time + self.late, max(self.next_step(time), time + LATE_MIN))
 
 
+def covers(recording: Recording, script: Script) -> bool:
+    """A play watches only what its expectations need, so a recording may be useless for other expectations."""
+    detached = {result["id"] for result in recording["commands"] if result.get("is_detached")}
+    return (
+        recording["end"] >= script["until"] + LATE
+        and not detached & expected_commands(script)
+        and (has_containers(recording) or not any(map(needs_containers, script["expectations"])))
+    )
+
+
+def has_containers(recording: Recording) -> bool:
+    return all(sample["state"]["alive"] is not None for sample in recording["samples"])
+
+
 def judge(script: Script, recording: Recording) -> list[Result]:
     steps = change_times(script)
     return [check(expectation, recording, steps) for expectation in script["expectations"]]
@@ -71,8 +87,7 @@ def judge(script: Script, recording: Recording) -> list[Result]:
 def check(expectation: Expectation, recording: Recording, steps: list[float]) -> Result:
     if expectation["subject"]["kind"] == "requests":
         return Result(expectation, Verdict.NOT_CHECKED, remark=NO_REQUESTS)
-    keys = {condition["key"] for condition in expectation["conditions"]}
-    if keys & {"alive", "data"} and any(sample["state"]["alive"] is None for sample in recording["samples"]):
+    if needs_containers(expectation) and not has_containers(recording):
         return Result(expectation, Verdict.NOT_CHECKED, remark="the recording has no containers")
     spans = spans_of(expectation, recording)
     slack = Slack(LATE, EARLY, steps)
@@ -102,10 +117,20 @@ def describe(values: Values, conditions: list[Condition]) -> str:
     lacking = [
         repr(condition["contains"]) for condition in known if "contains" in condition and not meets(values, condition)
     ]
-    parts = [f"{key} {values[key]!r}" for key in dict.fromkeys(condition["key"] for condition in known)]
+    parts = [describe_value(key, values) for key in dict.fromkeys(condition["key"] for condition in known)]
     if lacking:
         parts.insert(0, f"without {' and '.join(lacking)}")
     return ", ".join(parts) or "it does not exist"
+
+
+def describe_value(key: str, values: Values) -> str:
+    if key == "outcome":
+        return f"the command {values[key]}"
+    if key in ("output", "each_output"):
+        output = str(values["output"]).strip()
+        # The result comes after the lines of progress.
+        return f"it prints {output if len(output) <= OUTPUT_MAX else '...' + output[-OUTPUT_MAX:]!r}"
+    return f"{key} {values[key]!r}"
 
 
 def meets(values: Values, condition: Condition) -> bool:

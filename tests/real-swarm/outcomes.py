@@ -59,7 +59,7 @@ def outcome_of(scenario: Scenario, root: Path) -> Outcome:
         return Outcome(Status.NOT_PLAYABLE, reasons)
     recordings = scenario.recordings(root)
     if not recordings:
-        return Outcome(Status.NOT_PLAYED)
+        return Outcome(Status.NOT_PLAYED, ["no recording fits this file"])
     judged = [judge(scenario.script, recording) for recording in recordings]
     # Asking for ties takes time, and is needless once a play has had no failure.
     has_clean_play = any(all(result.verdict != Verdict.FAILS for result in results) for results in judged)

@@ -15,6 +15,7 @@ from datetime import date
 from pathlib import Path
 
 import status
+import ties
 from isolation import INTERRUPTED
 from judge import NO_REQUESTS
 from outcomes import Outcome, Status, outcome_of
@@ -74,12 +75,14 @@ def report(scenario: Scenario, outcome: Outcome) -> None:
     if outcome.plays > 1:
         summary.insert(1, f"in {outcome.best_plays} of {outcome.plays} plays")
     print(f"{outcome.status:16}  {scenario.script['name']:30}  {'; '.join(summary)}")
+    source = scenario.file.read_text(errors="replace").split("\n")
     for result in outcome.failing + outcome.tied + outcome.unchecked:
         line, verdict = result.expectation["line"], str(result.verdict)
         if result in outcome.tied:
             verdict += ", as in some simulated runs"
         if result.remark != NO_REQUESTS:
-            print(f"    {scenario.file.name}:{line} {verdict}: {result.remark[:REMARK_MAX]}")
+            print(f"    {scenario.file.name}:{line} {verdict}: {source[line - 1].strip().removeprefix('- ')}")
+            print(f"        seen: {result.remark[:REMARK_MAX]}")
     if count := sum(result.remark == NO_REQUESTS for result in outcome.unchecked):
         print(f"    {count} not checked: {NO_REQUESTS}")
 
@@ -95,6 +98,8 @@ def exit_code(scenario: Scenario, outcome: Outcome, arguments: argparse.Namespac
 
 def main() -> int:
     arguments = parse_arguments()
+    # It is needed only after the plays, which take minutes.
+    ties.simulator()
     root = arguments.folder.resolve()
     files = [file_of(name) for name in arguments.scenarios] or sorted(LIBRARY.glob("*.yaml"))
     scenarios = [Scenario(file, script) for file, script in zip(files, resolve(files), strict=True)]
@@ -112,6 +117,8 @@ def main() -> int:
         report(scenario, outcome)
     counts = Counter(outcome.status for outcome in outcomes)
     print(", ".join(f"{counts[kind]} {kind}" for kind in Status))
+    if any(outcome.status == Status.DIFFERS and outcome.plays == 1 for outcome in outcomes):
+        print("One play can differ by a race or on a busy machine. `--plays 3` plays it again.")
     if arguments.save:
         status.save(zip(scenarios, outcomes, strict=True))
     return max(exit_code(scenario, outcome, arguments) for scenario, outcome in zip(scenarios, outcomes, strict=True))

@@ -16,7 +16,7 @@ from judge import LATE
 from processes import Failure
 from recording import Recording
 from sampler import Sampler
-from script import Script, timeline_digest
+from script import Script, needs_containers, timeline_digest
 from stage import Stage
 
 # A state that is expected in a window of at most so many seconds needs faster sampling.
@@ -36,8 +36,7 @@ def play(script: Script, beside: Path, folder: Path, logs: Path) -> Recording:
 class Player:
     def __init__(self, script: Script, beside: Path, folder: Path, logs: Path) -> None:
         self.script = script
-        keys = {condition["key"] for expectation in script["expectations"] for condition in expectation["conditions"]}
-        self.sampler = Sampler(watches_containers=bool(keys & {"alive", "data"}))
+        self.sampler = Sampler(watches_containers=any(map(needs_containers, script["expectations"])))
         self.stage = Stage(script, folder, logs, self.sampler.add_data)
         self.clients = Clients(self.stage, self.sampler, beside)
         self.faults = Faults(self.stage, self.sampler)

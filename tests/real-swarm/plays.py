@@ -20,6 +20,7 @@ import isolation
 import packages
 import player
 import recording
+from judge import covers
 from processes import Failure
 from script import Script, timeline_digest
 
@@ -39,8 +40,9 @@ class Scenario:
         return root / "recordings" / f"{self.script['name']}-{timeline_digest(self.script)}"
 
     def recordings(self, root: Path) -> list[recording.Recording]:
+        """Those that cover all expectations, from old to new."""
         files = sorted(self.folder(root).glob("*.json.gz"), key=lambda file: int(file.name.partition(".")[0]))
-        return [recording.load(file) for file in files]
+        return [played for played in map(recording.load, files) if covers(played, self.script)]
 
 
 def play_all(scenarios: Iterable[Scenario], root: Path, jobs: int) -> int:

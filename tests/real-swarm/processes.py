@@ -29,6 +29,8 @@ def attempt(
         return subprocess.run(command, env=env, cwd=cwd, input=stdin, timeout=limit, capture_output=True, text=True)
     except subprocess.TimeoutExpired:
         raise Failure(f"`{shlex.join(map(str, command))}` has not ended after {limit:.0f} s") from None
+    except OSError as error:
+        raise Failure(f"cannot run {command[0]}: {error.strerror}") from None
 
 
 def run(

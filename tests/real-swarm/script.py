@@ -223,9 +223,19 @@ def resolve(files: list[Path]) -> list[Script]:
 
 
 def timeline_digest(script: Script) -> str:
-    """Identifies what is played, so that a recording stays valid when only expectations change."""
+    """Identifies what is played, so that a recording can be judged again when only expectations change."""
     played = {key: value for key, value in script.items() if key not in ("expectations", "refusals", "until")}
     return hashlib.sha256(json.dumps(played, sort_keys=True).encode()).hexdigest()[:12]
+
+
+def expected_commands(script: Script) -> set[int]:
+    """The ids of the commands that an expectation is about."""
+    return {number for expectation in script["expectations"] for number in expectation["subject"].get("ids", [])}
+
+
+def needs_containers(expectation: Expectation) -> bool:
+    """Whether it is about something that the managers do not list."""
+    return any(condition["key"] in ("alive", "data") for condition in expectation["conditions"])
 
 
 def change_times(script: Script) -> list[float]:

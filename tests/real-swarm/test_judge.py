@@ -92,6 +92,31 @@ def test_the_exit_code_tells_a_difference(expectation: str, status: str, exit_co
     assert judge_again(with_expectations(tmp_path, expectation), tmp_path) == (status, exit_code)
 
 
+@pytest.mark.parametrize(
+    "changes",
+    [
+        # The player has added `--detach` to the update.
+        {"at: 10s, docker": "at: 10s, id: update, docker", "command: refused": "command: update"},
+        {"command: refused, fails: the last manager": "at: 9s, service: web, alive: 7"},
+        {"until: 70s": "until: 100s"},
+    ],
+)
+def test_a_recording_does_not_count_for_what_it_has_not_watched(changes: dict[str, str], tmp_path: Path) -> None:
+    text = SCENARIO.read_text()
+    for old, new in changes.items():
+        text = text.replace(old, new)
+    file = tmp_path / SCENARIO.name
+    file.write_text(text)
+    assert judge_again(Scenario(file, resolve([file])[0]), tmp_path) == ("not played", 2)
+
+
+@pytest.mark.parametrize("variable", ["SWARM_SIM", "RESOLVE_SCENARIO"])
+def test_a_missing_program_is_an_error(variable: str, tmp_path: Path) -> None:
+    environment = {**os.environ, variable: str(tmp_path / "missing")}
+    result = attempt(sys.executable, HERE / "play.py", "--plays=0", "--folder", tmp_path, SCENARIO, env=environment)
+    assert (result.returncode, result.stderr[:7]) == (2, "error: ")
+
+
 def test_a_tie_is_no_difference(tmp_path: Path) -> None:
     # The real swarm has put web.1 on only one of the workers.
     scenario = with_expectations(tmp_path, "at: 7s, task: web.1, node: w1", "at: 7s, task: web.1, node: w2")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+import shutil
 from functools import cache
 from pathlib import Path
 
@@ -22,13 +23,17 @@ def is_tie(file: Path, line: int) -> bool:
     return False
 
 
+def simulator() -> str:
+    program = shutil.which(os.environ.get("SWARM_SIM", ""))
+    if not program:
+        raise Failure("set SWARM_SIM to the path of swarm-sim, which tells ties from disagreements")
+    return program
+
+
 @cache
 def failing_lines(file: Path, seed: int) -> set[int]:
-    program = os.environ.get("SWARM_SIM")
-    if not program:
-        raise Failure("set SWARM_SIM to the simulator, which tells ties from disagreements")
     options = ["--ties", "seeded", "--seed", str(seed), "--format", "json", "--no-advice", "--no-tie-check"]
-    result = attempt(program, "run", file, *options)
+    result = attempt(simulator(), "run", file, *options)
     if result.returncode not in (0, 1):
         raise Failure(f"the simulator cannot run {file}: {result.stderr.strip()}")
     failed = [entry for entry in json.loads(result.stdout)["expectations"] if entry["verdict"] == "failed"]
