@@ -1,7 +1,7 @@
 //! The same scenario under Kubernetes, side by side with its run under Swarm.
 //!
 //! ```
-//! use scenarios::{Scenario, ScenarioOptions, kubernetes};
+//! # use scenarios_core::{Scenario, ScenarioOptions, kubernetes};
 //!
 //! let text = "
 //! name: example
@@ -12,7 +12,7 @@
 //! ";
 //! let scenario = Scenario::parse(text, "example.yaml", &ScenarioOptions::default()).unwrap();
 //! let comparison = kubernetes::compare(&scenario, kubernetes::End::WhenSettled);
-//! assert!(comparison.text(100).to_string().contains("toleration"));
+//! assert!(comparison.verdict().starts_with("Swarm heals web in"));
 //! ```
 pub(crate) mod stack;
 

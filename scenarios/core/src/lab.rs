@@ -1,12 +1,12 @@
 //! The lab shell: what people type in tutorials, on a simulated cluster. Nothing of it runs on this machine.
 //!
 //! ```
-//! # use scenarios::{ScenarioOptions, lab::{Lab, PLAYGROUND}};
+//! # use scenarios_core::{ScenarioOptions, lab::{Lab, PLAYGROUND}};
 //! let client = stacks::Client::without_files();
 //! let mut lab = Lab::new(PLAYGROUND, "playground", &ScenarioOptions::default(), &client)?;
 //! let exchanges = lab.enter("docker swarm init\ndocker node ls | grep -c Leader", &client);
 //! assert_eq!(exchanges[1].exit, 0);
-//! # Ok::<(), scenarios::ScenarioErrors>(())
+//! # Ok::<(), scenarios_core::ScenarioErrors>(())
 //! ```
 //!
 //! A text is split into `statements`, and each is run as a `job`, the `host` of the crate `shell`. Its `commands` change the

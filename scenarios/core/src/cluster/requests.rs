@@ -9,7 +9,7 @@ use super::{Cluster, secs};
 /// like those of scenario files.
 ///
 /// ```
-/// # use scenarios::cluster::{Cluster, Requests, millis, secs};
+/// # use scenarios_core::cluster::{Cluster, Requests, millis, secs};
 /// # let mut swarm = Cluster::builder().start();
 /// let users = swarm.send(Requests::to("web").port(8080).every(millis(10)));
 /// swarm.run_for(secs(10));

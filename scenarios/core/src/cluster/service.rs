@@ -9,7 +9,7 @@ use super::{Cluster, CommandFailure};
 /// which is also what reports show.
 ///
 /// ```
-/// # use scenarios::cluster::{Cluster, Service, secs};
+/// # use scenarios_core::cluster::{Cluster, Service, secs};
 /// # fn main() -> Result<(), Box<dyn std::error::Error>> {
 /// # let mut swarm = Cluster::builder().workers(2).start();
 /// let web = Service::new("web", "nginx").replicas(4).publish(8080, 80).flag("stop-grace-period", "30s");
