@@ -56,6 +56,26 @@ fn a_report_has_totals_and_why_tells_one_incident() {
 }
 
 #[test]
+fn the_story_of_an_incident_has_only_its_own_late_requests() {
+    let scenario = r#"name: two-crashes
+cluster: { managers: 3, workers: 3, settings: { fast_forward: true } }
+timeline:
+  - { at: 0s, docker: "service create --name web --replicas 6 -p 80:80 nginx:1.27" }
+  - { at: 30s, traffic: { name: users, to: "web:80", through: [manager-1], rate: 10/s } }
+  - { at: 1h, fault: { crash: worker-1 } }
+  - { at: 2h, fault: { crash: worker-2 } }
+until: 2d
+"#;
+    let folder = folder("long-late");
+    fs::write(folder.join("two-crashes.yaml"), scenario).expect("it can be written");
+    for at in ["1h", "2h"] {
+        let told = run(&folder, &["why", "two-crashes.yaml", "incident", "--at", at]).stdout;
+        assert!(told.contains("failed and 5 were late."), "{told}");
+        assert!(told.contains(" 5 requests from \"users\", sent between"), "{told}");
+    }
+}
+
+#[test]
 fn many_runs_give_confidence_intervals_and_say_when_outages_were_too_few() {
     let lines = [
         "sweep month.yaml --seeds 0..8 --vary replicas=1,2 --out results",

@@ -1,5 +1,7 @@
 //! The lines of the story about requests that were answered late. No fact records them, so they come from the counts per
 //! second.
+use std::ops::Range;
+
 use sim_core::Recording;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{ObjectId, TrafficId};
@@ -10,7 +12,7 @@ use crate::say;
 const SECOND: SimDuration = SimDuration::from_secs(1);
 /// Late requests of a source are one line unless there is a longer pause between them.
 const PAUSE_MIN: SimDuration = SimDuration::from_secs(5);
-/// The pause grows with the run, so that a source has at most this many lines.
+/// The pause grows with the time that is told, so that a source has at most this many lines in it.
 const LINES_MAX: u64 = 20;
 
 /// A span of time, and how many of the requests sent in it were answered late.
@@ -20,9 +22,11 @@ struct Period {
     count: u64,
 }
 
-/// Each line with its time, the end of the first second concerned, source by source.
-pub(super) fn lines(recording: &Recording, locale: Locale) -> Vec<(SimTime, String)> {
-    let pause = PAUSE_MIN.max(SimDuration::from_nanos(recording.ended.as_nanos() / LINES_MAX));
+/// Each line of the run with its time, the end of the first second concerned, source by source. They are as detailed as
+/// the period `told` needs.
+pub(super) fn lines(recording: &Recording, told: Range<SimTime>, locale: Locale) -> Vec<(SimTime, String)> {
+    let length = told.end.min(recording.ended).as_nanos().saturating_sub(told.start.as_nanos());
+    let pause = PAUSE_MIN.max(SimDuration::from_nanos(length / LINES_MAX));
     let mut lines = Vec::new();
     for (index, tally) in recording.tallies.iter().enumerate() {
         let mut periods: Vec<Period> = Vec::new();

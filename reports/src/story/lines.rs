@@ -53,8 +53,9 @@ pub(super) fn print(
     let mut order: Vec<usize> = (0..groups.len()).filter(|index| is_shown(groups[*index].first)).collect();
     // The removal of a node and the end of its tasks are one commit, which lists the tasks first.
     order.sort_indirect_by_key(|index| (groups[*index].first, groups[*index].kind != FactKind::NodeRemoved));
+    let told = excerpt.clone().unwrap_or(SimTime::ZERO..recording.ended);
     let asides =
-        [super::reachability::lines(recording, locale), super::late::lines(recording, locale)].concat();
+        [super::reachability::lines(recording, locale), super::late::lines(recording, told, locale)].concat();
     let mut remarks: Vec<Remark> =
         asides.into_iter().map(Remark::aside).chain(remarks(recording, locale)).collect();
     remarks.sort_indirect_by_key(|remark| remark.at);
