@@ -22,7 +22,7 @@
 //! ```
 //!
 //! To see what happened in a failing case, save it as `case.yaml`, and run `swarm-sim run case.yaml`. The program does not have your
-//! claims, controllers or policy. To replay the case with them, load it with [`scenario::read`](crate::scenario::read).
+//! claims, controllers or policy, and lists those that the file needs as not tested. To replay the case with them, load it with [`scenario::read`](crate::scenario::read).
 //!
 //! # Your own controller
 //!
@@ -44,7 +44,10 @@
 //! assert!(found.scenario.is_some_and(|file| file.contains("app-1=13")));
 //! ```
 //!
-//! The counterexample has the controller's commands in its timeline. Replay it without the controller, or they are sent twice.
+//! The counterexample has the controller's commands in its timeline, so the program can show it. A harness with a controller leaves them
+//! out, so the file is a regression test: it passes once the controller is repaired.
+//!
+//! Such a controller never dies, and its reads never fail. The module [`controller`](crate::controller) has the kind that does.
 //!
 //! # A test that checks nothing fails
 //!
@@ -62,6 +65,7 @@
 mod around;
 mod case;
 mod check;
+mod controllers;
 mod generate;
 mod greedy;
 mod shrink;
@@ -335,7 +339,7 @@ impl ClusterCases {
                 let (case, failed) = check.shrink((case, failed), simpler, |check, case| {
                     check.run(&case.scenario(), &mut NoRunObserver, &mut |_| ())
                 });
-                return Err(failed.in_file(&case.to_string()));
+                return Err(failed.in_file(&case.to_string(), harness));
             }
             tally.add(Exercise { steps, end });
         }

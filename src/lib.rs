@@ -129,7 +129,8 @@
 //! | find out what a scenario has not tested | [`Cluster::untested`], [`scenario::Untested`] |
 //! | place tasks by your own rules | [`policy`] |
 //! | claim that something recovers, or always, eventually or sometimes holds | [`Harness`], [`Cluster::add_invariant`] |
-//! | run your own autoscaler or rebalancer | [`Harness::controller`], with examples in `cases` and [`metrics`] |
+//! | test a controller against crashes, errors and lost answers | [`controller`], [`Harness::process`] |
+//! | try the decisions of an autoscaler or rebalancer | [`Harness::controller`], with examples in `cases` and [`metrics`] |
 //! | read nodes, services, tasks and facts | [`Cluster::store`], [`Cluster::facts`], [`model`] |
 //! | read availability, latency, load and time series | [`metrics`] |
 //! | read metrics, hashes and the state of Raft | [`Cluster::metrics`], [`Cluster::simulation`], [`engine`] |
@@ -140,13 +141,14 @@
 
 #[cfg(feature = "proptest")]
 pub mod cases;
+pub mod controller;
 mod file;
 
 pub use reports::{Text, Tone};
 pub use scenarios::cluster::{
-    Claim, Cluster, ClusterBuilder, CommandFailure, CommandOutput, Harness, InvariantFailure, Machine,
-    NodeDetails, NodeStatus, NotConverged, NotReached, QueryError, Requests, RunFailure, Service,
-    ServiceStatus, Snapshot, TaskDetails, TaskStatus, millis, secs,
+    Claim, Cluster, ClusterBuilder, CommandFailure, CommandOutput, Controller, Harness, InvariantFailure,
+    Machine, NodeDetails, NodeStatus, NotConverged, NotReached, QueryError, Requests, RunFailure, Service,
+    ServiceDetails, ServiceStatus, Snapshot, TaskDetails, TaskStatus, millis, secs,
 };
 pub use scenarios::{ManagerCondition, Scenario, ScenarioErrors, ScenarioOptions};
 pub use sim_core::kernel::{SimDuration, SimTime};
@@ -234,7 +236,7 @@ pub mod scenario {
     };
     pub use scenarios::units::{Quantity, UnitError, UnitFault};
     pub use scenarios::{
-        Bounds, ClusterCondition, CommandOutcome, CommandProblem, DataCondition, Expectation,
+        Bounds, ClusterCondition, CommandOutcome, CommandProblem, ContainerCount, DataCondition, Expectation,
         ExpectationSubject, ExtendedCondition, Location, NameKind, NoSuchTask, NodeCondition, Objective,
         Problem, Replica, RequestCount, ScenarioError, ServiceCondition, TaskCondition, TaskName,
         TrafficCondition, When, library,

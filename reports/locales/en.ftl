@@ -2556,6 +2556,7 @@ why-task-with-image = { $on ->
 why-old-not-removed = the update has not removed the old one yet
 why-paused-removes-nothing = a paused update removes nothing
 why-superseded = the update that started the newest one was superseded before it removed the others
+why-job-doubled = the managers have created more than one for this replica of the job
 why-several = { $count ->
     [one] { $name } has { $count } task that should run, { $images }: { $why }
    *[other] { $name } has { $count } tasks that should run, { $images }: { $why }
@@ -2839,6 +2840,8 @@ expect-service = service { $name }
 expect-node = node { $name }
 expect-task = task { $name }
 expect-cluster = cluster
+expect-containers = containers with { $label }
+    .on = containers with { $label } on { $host }
 expect-command = command { $name }
 expect-traffic = traffic { $name }
 expect-succeeds = succeeds
@@ -2897,6 +2900,10 @@ count-running = { $count ->
 count-alive = { $count ->
     [one] task alive
    *[other] tasks alive
+  }
+count-containers = { $count ->
+    [one] container alive
+   *[other] containers alive
   }
 count-late = { $count ->
     [one] late request
@@ -3065,6 +3072,46 @@ untested-never-answered = no request of its source was ever answered
     .fix = Check the name and the port in `to`, or also expect a number of `ok` requests.
 untested-same-spec = this update changed nothing, because { $service } already had these values
     .fix = Give it another value, such as a new tag, or add `--force` to replace its tasks.
+controller-title = Requests of { $name } on { $host }
+controller-ok = ok
+controller-error = error: { $error }
+controller-no-answer = no answer
+controller-refused = the engine does not run
+controller-unreachable = timed out, because the host cannot be reached
+controller-answer-lost = it arrives, but no answer comes back
+controller-kill = the controller is killed just before it
+controller-fail = it fails with an error
+controller-lose-answer = it is handled, but its answer is lost
+controller-kill-after = it is handled, and then the controller is killed
+controller-change = another client changes a label of the object first
+controller-pause = the controller stalls for { $time } before it
+controller-crash = its host loses power just before, for { $time }
+controller-lose-leader = the leader is first cut off from the other managers for { $time }
+controller-exit = the tick ends with exit code { $code }
+controller-unfinished = the run ends during this tick
+controller-host-lost = the controller dies with its host
+controller-host-down = no tick, because its host is down
+controller-busy = no tick, because the previous one still runs
+controller-idle = no request
+controller-same = { $count ->
+    [one] the same again
+   *[other] the same in { $count } more ticks
+  }
+controller-more = { $count ->
+    [one] One line is
+   *[other] { $count } lines are
+  } left out. `swarm-sim run --details` shows all.
+untested-controller = the controller { $name } has no program, so it never ran
+    .fix = Give it with `--controller { $name }=COMMAND`, or in Rust with `Harness::process`.
+untested-interrupt = this interrupt had nothing to hit in the tick of { $name } at { $at }
+    .fix = The controller makes other requests now. Search again with `swarm-sim storm`.
+untested-claim = this counterexample breaks the claim `{ $claim }` of a Rust test, which is not checked here
+    .at = this counterexample breaks the claim `{ $claim }` of a Rust test at { $at }, which is not checked here
+    .fix = Run the file with a `Harness` that has that claim.
+untested-policy = this counterexample needs the placement policy of a Rust test, but Swarm's own scheduler placed the tasks
+    .fix = Run the file with a `Harness` that has that policy.
+untested-no-container = no standalone container has had the label `{ $label }`
+    .fix = Check the spelling of the label, and that the containers are started.
 untested-downtime = { $service } was down for { $time } in which no request was sent to it
     .fix = Send requests during the whole period, or expect a `downtime` instead.
 untested-sampled = fast-forward simulated only { $simulated } of { $total } requests, which are too few to tell this latency
@@ -5527,7 +5574,7 @@ site-fix-fails = Fix for { $fix }. That alone did not raise this figure: { $shar
 site-fix-untried = Fix for { $fix }. That was not tried on these failures.
 site-fix-application = Only the application can fix this: { $service } has data, so a second task needs replication in the program itself.
 site-fix-withheld = From `swarm-sim audit`: { $reason }
-site-fix-unknown = `swarm-sim audit` has no fix for this.
+site-fix-unknown = No fix was found for this. `swarm-sim audit` lists all risks.
 site-waits = { $service } was down ({ $label }). For example, { $clause }
 site-absent = { $service } did not run
 site-without-data = { $service } ran without its data, which nobody brings back in a run

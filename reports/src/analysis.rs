@@ -12,6 +12,7 @@ pub(crate) mod check_commands;
 pub(crate) mod connections;
 pub(crate) mod constraint_sets;
 pub(crate) mod containers;
+pub(crate) mod controllers;
 pub(crate) mod crash_loops;
 pub(crate) mod cycles;
 pub(crate) mod data;

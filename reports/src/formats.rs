@@ -4,6 +4,7 @@ pub(crate) mod answer;
 pub(crate) mod blame;
 #[cfg(feature = "charts")]
 pub(crate) mod charts;
+pub(crate) mod controllers;
 pub(crate) mod csv;
 pub(crate) mod data_tables;
 pub mod document;

@@ -61,6 +61,10 @@ pub mod internal {
     pub use crate::analysis::answer::{AnswerInput, Claim, ClaimSubject, RunAnswer};
     pub use crate::analysis::blame::{counterfactual, series_for_further_runs, wanted_experiments};
     pub use crate::analysis::constraint_sets::{ConstraintSets, Mismatch};
+    pub use crate::analysis::controllers::{
+        ConnectionFailure, ControllerDefect, ControllerLog, InterruptKind, Interruption, LoggedRequest,
+        RequestResult, RequestSummary, Tick, TickEnd,
+    };
     pub use crate::analysis::data::fates_of_data;
     pub use crate::analysis::end_state::lasting_harms;
     pub use crate::analysis::fix::{
@@ -91,6 +95,7 @@ pub mod internal {
     pub use crate::formats::answer::{ShortForm, failure_causes, short_report};
     #[cfg(feature = "charts")]
     pub use crate::formats::charts::{ErrorBudget, HARM_CHART, harm_chart};
+    pub use crate::formats::controllers::{CONTROLLER_LINES_MAX, controllers_json, controllers_text};
     pub use crate::formats::data_tables::{
         DataTable, TABLES_JSON_HEADER, data_tables, impact_rows_json, series_width, write_tables_json,
     };
@@ -108,6 +113,7 @@ pub mod internal {
     pub use crate::formats::untested::{
         UNTESTED_MAX, nothing_untested, untested_lines, untested_section, untested_topic,
     };
+    pub use crate::wording::controllers::interruption_clause;
     pub use crate::wording::entries::entry_clauses;
     pub use crate::wording::fault_groups::no_effect;
     pub use crate::wording::fixes::{edit_lines, fix_sentence};

@@ -6,6 +6,7 @@ pub(crate) mod answer;
 pub(crate) mod blame;
 pub(crate) mod changes;
 pub(crate) mod constraint_sets;
+pub(crate) mod controllers;
 pub(crate) mod data;
 pub(crate) mod deadlocks;
 pub(crate) mod entries;

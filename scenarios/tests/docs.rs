@@ -9,9 +9,11 @@ pub(crate) fn page(name: &str) -> String {
     fs::read_to_string(path).expect("the page exists")
 }
 
-/// The reference, and the page with the keys that only programs write.
+/// The reference, the page with the keys that only programs write, and that of controllers.
 fn reference() -> String {
-    page("reference/scenario-format.md") + &page("reference/generated-scenarios.md")
+    page("reference/scenario-format.md")
+        + &page("reference/generated-scenarios.md")
+        + &page("reference/controllers.md")
 }
 
 #[test]

@@ -1,11 +1,13 @@
 //! What only the other crates of swarm-sim use. Nothing here is promised to programs, and all enums are exhaustive.
 pub use crate::client::container::has_label;
 pub use crate::cluster::engine_api::engine_document;
-pub use crate::cluster::view::has_proxy_notice;
+pub use crate::cluster::view::{has_proxy_notice, standalone_containers};
 pub use crate::compat::events::{event_of, is_fault_or_note};
 pub use crate::compat::faults::plain_fault;
 pub use crate::compat::notes::{end_stimulus, fault_of, fault_stimulus, note_stimulus};
-pub use crate::compat::setup::{end_in, fault_in, secure_extensions};
+pub use crate::compat::setup::{
+    base_on_version, end_in, fault_in, mark_as_probe, probe_result, secure_extensions,
+};
 pub use crate::invariants::{Coverage, Exception, invariant_names, scheduling_invariants};
 pub use crate::kernel::decimal::decimal;
 pub use crate::kernel::sort::SortIndirect;

@@ -47,8 +47,8 @@ pub(crate) use messages::{
 };
 pub(crate) use network_orders::{NetworkOrder, Program};
 pub(crate) use request::{
-    ApiCall, CaRequest, CertificateRequest, DispatcherRequest, RAFT_SEND_TIMEOUT, RaftRequest, Request,
-    ServiceVersion,
+    ApiCall, CaRequest, CertificateRequest, DispatcherRequest, RAFT_SEND_TIMEOUT, RaftRequest, ReadVersion,
+    Request,
 };
 pub use timers::LoopKind;
 pub(crate) use timers::{AgentTimer, ClientTimer, LoopTimer, ManagerTimer, NodeTimer, ProgramTimer, Timer};

@@ -9,16 +9,17 @@ use proptest::strategy::{NewTree, Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use scenarios::runner::{NoRunObserver, RunObserver};
 use scenarios::storm::internal::{
-    Base, Bounds, Case, Changes, CrashPoints, Ending, Exercise, Forks, Outcome, Properties, Window, coverage,
-    overlooks_zones, search, simpler, untested,
+    Base, Bounds, Case, Changes, ControllerOutcome, CrashPoints, Ending, Exercise, Forks, Outcome,
+    Properties, Window, coverage, overlooks_zones, search, simpler, untested,
 };
 use sim_core::kernel::Stream;
 
 use super::check::{self, Check, Failed};
+use super::controllers;
 use super::greedy::Greedy;
 use super::{CheckFailure, ClusterCases, CommandKind, Coverage, FaultKind};
 use crate::file::{ReadError, ScenarioFile};
-use crate::{Cluster, Harness, RunFailure, Scenario};
+use crate::{Cluster, Harness, RunFailure, Scenario, ScenarioErrors};
 
 impl ClusterCases {
     /// Cases that add faults and commands to a scenario file, a scenario of the library, or a stack file. It is found as by
@@ -94,6 +95,21 @@ impl CasesAround {
             self.properties,
             self.bounds.clone(),
         )?)
+    }
+
+    /// The base whose own run has the processes of a harness.
+    fn base_with(&self, harness: &Harness) -> Result<Base, RunFailure> {
+        let text = harness.declared_in(&self.file.text);
+        let invalid = |errors: ScenarioErrors| RunFailure::Controller(errors.to_string());
+        harness.bind(&mut self.file.parse(&text).map_err(invalid)?.setup)?;
+        let (file, harness) = (self.file.clone(), harness.clone());
+        let parse = move |text: &str| {
+            let mut scenario = file.parse(text)?;
+            harness.bind(&mut scenario.setup).expect("each case has the controllers of its scenario");
+            Ok(scenario)
+        };
+        Base::new(&text, Arc::new(parse), self.file.is_stack, self.properties, self.bounds.clone())
+            .map_err(invalid)
     }
 
     fn base(&self) -> &Arc<Base> {
@@ -197,11 +213,22 @@ impl CasesAround {
     /// task's host after each change of the task, then with pairs, and so on. The first case that fails is reduced to the fewest
     /// steps.
     ///
+    /// With a [process](Harness::process), the faults are aimed at that instead: see the module [`controller`](crate::controller).
+    ///
     /// # Errors
     /// The first failure with its scenario file, or else a claim that should hold sometimes and did in no case, or else
     /// what a [strict](Self::strict) check has not tested.
     pub fn check(&self, harness: &Harness) -> Result<Coverage, CheckFailure> {
-        let base = &Base::clone(self.base()).with_start(harness.begin());
+        if harness.has_processes() {
+            return controllers::check(
+                &self.base_with(harness)?,
+                harness,
+                self.runs as usize,
+                self.is_strict,
+            );
+        }
+        let base =
+            &Base::clone(self.base()).with_start(harness.begin()).with_looks(&harness.controller_intervals());
         let mut first = None;
         let without_faults = Case::default();
         let mut check = Check::new(harness, !base.read(&base.text(&without_faults)).expectations.is_empty())?;
@@ -218,7 +245,14 @@ impl CasesAround {
             has_fault |= case.has_fault();
             let result = match pass_as_fork(base, &mut forks, &mut check, &case) {
                 Some(exercise) => {
-                    Ok(Outcome { moments: case.moments(base), broken: Vec::new(), case, exercise })
+                    let controllers = ControllerOutcome::default();
+                    Ok(Outcome {
+                        moments: case.moments(base),
+                        broken: Vec::new(),
+                        case,
+                        exercise,
+                        controllers,
+                    })
                 }
                 None => run_with_steps(base, &mut check, case),
             };
@@ -274,7 +308,7 @@ fn reduce(
     // After another failure, nobody has looked whether the services recover in less time.
     let is_of_expectations = matches!(failed.failure, RunFailure::Expectations(_));
     let case = if is_of_expectations { case } else { with_recovery_time(base, case) };
-    let mut failure = failed.in_file(&base.text(&case));
+    let mut failure = failed.in_file(&base.text(&case), check.harness);
     failure.window = window.filter(|_| failure.scenario.is_some()).map(Box::new);
     failure
 }
@@ -316,6 +350,7 @@ fn run_case(
             broken: Vec::new(),
             moments,
             exercise: Exercise { end, ..Exercise::default() },
+            controllers: ControllerOutcome::default(),
         }),
         Err(failed) => Err(Box::new((case, failed))),
     }

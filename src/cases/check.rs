@@ -4,11 +4,14 @@ use std::fmt;
 use std::mem::discriminant;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
+use reports::internal::{CONTROLLER_LINES_MAX, controllers_text};
+use reports::locale::Locale;
 use reports::plural;
 use scenarios::edit;
 use scenarios::internal::Trial;
 use scenarios::runner::RunObserver;
 use scenarios::storm::internal::{Ending, Window};
+use serde_json::Map;
 
 use super::{Exercised, FaultKind};
 use crate::scenario::Untested;
@@ -57,12 +60,15 @@ impl fmt::Display for Coverage {
 pub struct CheckFailure {
     /// What is wrong.
     pub failure: Box<RunFailure>,
-    /// The text of the smallest scenario that shows it, with the commands of controllers in its timeline: run it without them.
-    /// After a wrong command, a panic or two runs that differ, it lacks these commands and needs the controllers.
+    /// The text of the smallest scenario that shows it. The key `counterexample` names the claim, and whether a policy is needed.
+    /// The timeline has the commands of [`Harness::controller`], except after a wrong command, a panic or two runs that differ; a harness
+    /// with controllers leaves them out. Of a [process](Harness::process), it has only the faults.
     /// None if no single case is to blame.
     pub scenario: Option<String>,
     /// When the only step of that scenario does harm, if it is aimed at something.
     pub(super) window: Option<Box<Window>>,
+    /// The requests of the processes in that scenario, and what qualifies the finding, as lines.
+    pub(super) remarks: String,
 }
 
 impl fmt::Display for CheckFailure {
@@ -70,6 +76,9 @@ impl fmt::Display for CheckFailure {
         write!(f, "{}", self.failure.to_string().trim_end())?;
         if let Some(window) = &self.window {
             write!(f, "\nThe added step is {window}.")?;
+        }
+        if !self.remarks.is_empty() {
+            write!(f, "\n{}", self.remarks.trim_end())?;
         }
         self.scenario.iter().try_for_each(|text| write!(f, "\nThe smallest scenario that shows it:\n{text}"))
     }
@@ -86,7 +95,7 @@ impl std::error::Error for CheckFailure {}
 
 impl From<RunFailure> for CheckFailure {
     fn from(failure: RunFailure) -> Self {
-        CheckFailure { failure: Box::new(failure), scenario: None, window: None }
+        CheckFailure { failure: Box::new(failure), scenario: None, window: None, remarks: String::new() }
     }
 }
 
@@ -94,7 +103,7 @@ impl From<RunFailure> for CheckFailure {
 pub(super) struct Failed {
     pub(super) failure: RunFailure,
     /// Adds these commands to a file.
-    trial: Option<Box<Trial>>,
+    pub(super) trial: Option<Box<Trial>>,
 }
 
 impl Failed {
@@ -108,12 +117,12 @@ impl Failed {
         }
     }
 
-    pub(super) fn in_file(self, text: &str) -> CheckFailure {
+    pub(super) fn in_file(self, text: &str, harness: &Harness) -> CheckFailure {
         let Failed { mut failure, trial } = self;
-        if matches!(failure, RunFailure::UnknownName(_) | RunFailure::NothingToCheck(_)) {
+        if is_mistake_of_test(&failure) {
             return failure.into();
         }
-        let mut text = text.to_owned();
+        let mut text = with_needs(&harness.declared_in(text), &failure, harness);
         let entries = trial.as_ref().map_or(&[][..], |trial| &trial.entries);
         if let (RunFailure::Invariant(broken), Some(trial)) = (&mut failure, &trial) {
             broken.controller_commands.clear();
@@ -123,8 +132,32 @@ impl Failed {
             }
         }
         let scenario = edit::with_entries(&text, "", entries).expect("the file of a case can be edited");
-        CheckFailure { failure: Box::new(failure), scenario: Some(scenario), window: None }
+        let logs = trial.as_ref().map_or(&[][..], |trial| trial.cluster.controller_logs());
+        let remarks = controllers_text(logs, CONTROLLER_LINES_MAX, Locale::ENGLISH).to_string();
+        CheckFailure { failure: Box::new(failure), scenario: Some(scenario), window: None, remarks }
     }
+}
+
+/// The file of a counterexample, with the claim that it breaks and whether it needs a policy.
+fn with_needs(text: &str, failure: &RunFailure, harness: &Harness) -> String {
+    let mut needs = Map::new();
+    if let RunFailure::Invariant(broken) = failure {
+        needs.insert("claim".to_owned(), broken.invariant.clone().into());
+        needs.insert("at".to_owned(), broken.time.to_string().into());
+    }
+    if harness.has_policy() {
+        needs.insert("policy".to_owned(), true.into());
+    }
+    if needs.is_empty() {
+        text.to_owned()
+    } else {
+        edit::with_key(text, "counterexample", &edit::yaml::inline(&needs.into()))
+    }
+}
+
+/// True if no single case is to blame.
+fn is_mistake_of_test(failure: &RunFailure) -> bool {
+    matches!(failure, RunFailure::UnknownName(_) | RunFailure::NothingToCheck(_) | RunFailure::Controller(_))
 }
 
 /// What the cluster at the end of a case says about its run.
@@ -136,7 +169,7 @@ pub(super) fn ending(swarm: &Cluster) -> Ending {
 
 /// The runs so far.
 pub(super) struct Check<'a> {
-    harness: &'a Harness,
+    pub(super) harness: &'a Harness,
     runs: u64,
     /// By the place of each claim, since names can repeat.
     reached: BTreeMap<(usize, String), u64>,
@@ -208,7 +241,7 @@ impl<'a> Check<'a> {
         simpler: impl Fn(&T) -> Vec<T>,
         run: impl Fn(&mut Self, &mut T) -> Result<(), Failed>,
     ) -> (T, Failed) {
-        while !matches!(smallest.1.failure, RunFailure::UnknownName(_) | RunFailure::NothingToCheck(_)) {
+        while !is_mistake_of_test(&smallest.1.failure) {
             let failing = simpler(&smallest.0).into_iter().find_map(|mut case| {
                 let failed = run(self, &mut case).err().filter(|candidate| candidate.is_like(&smallest.1))?;
                 Some((case, failed))

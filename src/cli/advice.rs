@@ -1,9 +1,11 @@
-//! The further runs about the incidents of a run: without their causes, and with each piece of advice.
+//! The further runs about the incidents of a run: without their causes, and with each piece of advice. A scenario with controllers
+//! gets none, because each would run their commands again from the start.
 use reports::internal::{is_advised, is_long_run};
 use reports::{LossCounts, Remedy, Run, ScenarioInfo};
 use scenarios::Scenario;
 use scenarios::advice::internal::{RepairTrial, find_repairs, search_after};
 use scenarios::advice::{self, Trial};
+use scenarios::internal::has_controllers;
 use scenarios::runner::RunOutcome;
 use sim_core::internal::Faults;
 
@@ -11,6 +13,9 @@ use crate::{parallel, progress};
 
 /// The repairs for the obstacles of a run, and the changes that were tried against its lost requests.
 pub(crate) fn remedies(scenario: &Scenario, outcome: &RunOutcome) -> Vec<Remedy> {
+    if has_controllers(&scenario.setup) {
+        return Vec::new();
+    }
     let (mut remedies, spent) = find_repairs(scenario, outcome, &mut |repair| {
         let variant = |repair: &RepairTrial| format!("with {}", repair.trial.with);
         run_all(vec![repair], "runs that try a repair", variant, RepairTrial::run).pop()?
@@ -120,6 +125,9 @@ fn measure(runs: Vec<(&Trial, usize)>) -> Vec<Option<LossCounts>> {
 
 /// Adds the runs that check the causes of failed requests, outages and lost data.
 pub(crate) fn check_causes(scenario: &Scenario, outcome: &mut RunOutcome) {
+    if has_controllers(&scenario.setup) {
+        return;
+    }
     advice::internal::check_causes(scenario, outcome, |forks, finish| {
         run_all(forks, "runs that check causes", |_| "without a command or fault".to_owned(), finish)
             .into_iter()

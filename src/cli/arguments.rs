@@ -2,6 +2,7 @@
 mod also;
 mod audit;
 mod cluster;
+mod controllers;
 mod dump;
 mod failures;
 mod learn;
@@ -28,6 +29,7 @@ use sim_core::kernel::random::seed_range;
 pub(crate) use self::also::AlsoArgument;
 pub(crate) use self::audit::{AuditArguments, AuditFailOn, AuditFormat};
 pub(crate) use self::cluster::ClusterArguments;
+pub(crate) use self::controllers::ControllerArguments;
 pub(crate) use self::dump::{DoctorArguments, DoctorFormat, DumpArguments, EngineArguments};
 pub(crate) use self::failures::FailureArguments;
 pub(crate) use self::learn::LearnArguments;
@@ -142,6 +144,8 @@ pub(crate) struct Selection {
     pub(crate) ties: TiesArgument,
     #[command(flatten)]
     pub(crate) failures: FailureArguments,
+    #[command(flatten)]
+    pub(crate) controllers: ControllerArguments,
 }
 
 /// How `--without` names an entry of the timeline.
@@ -272,6 +276,8 @@ pub(crate) struct TestArguments {
     pub(crate) seeds: Option<Range<u64>>,
     #[command(flatten)]
     pub(crate) ties: TiesArgument,
+    #[command(flatten)]
+    pub(crate) controllers: ControllerArguments,
     /// Number of parallel runs [default: number of CPUs]
     #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,

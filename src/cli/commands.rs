@@ -27,12 +27,14 @@ pub(crate) mod sweep;
 pub(crate) mod test;
 pub(crate) mod why;
 
+use scenarios::internal::has_controllers;
 use scenarios::kubernetes::End;
 use scenarios::reporting::{describe, expectations};
 use scenarios::{Scenario, ScenarioOptions, limits};
 use sim_core::kernel::SimTime;
 
 use crate::arguments::{AlsoArgument, ClusterArguments, Selection};
+use crate::controllers::Programs;
 use crate::failure::{CliError, catch_bug};
 use crate::source::{Input, ScenarioSource, StackOptions};
 
@@ -94,7 +96,15 @@ fn load(
         adds_proxies,
         ..StackOptions::default()
     })?;
+    let programs = Programs::of(&selection.controllers)?;
+    let source = source.with_programs(&programs);
     let scenario = source.parse(&options)?;
+    programs.check_used([&scenario])?;
+    if also.has_kubernetes() && has_controllers(&scenario.setup) {
+        let problem =
+            "a scenario with controllers cannot be compared with Kubernetes, whose model has no Docker API";
+        return Err(CliError::refused(problem, "leave out `--also`"));
+    }
     Ok((input, source, scenario))
 }
 

@@ -14,6 +14,9 @@ macro_rules! examples {
 pub(crate) const FILES: &[(&str, &str)] = &examples![
     "blog/deployed.yml",
     "blog/docker-stack.yml",
+    "controller/nightly.yaml",
+    "controller/repaired.sh",
+    "controller/rotate.sh",
     "distributed/hyperqueue_sweep.py",
     "distributed/kubernetes.yaml",
     "distributed/ray_sweep.py",

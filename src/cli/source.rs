@@ -31,6 +31,7 @@ pub(crate) use self::loader::{LoadedStack, Loader, client, read_files};
 pub(crate) use self::service_names::ServiceNames;
 pub(crate) use self::stack::{Destination, StackOptions, refusal};
 use crate::arguments::StackArguments;
+use crate::controllers::Programs;
 use crate::failure::CliError;
 use crate::files::STANDARD_LABEL;
 use crate::{files, output, ties};
@@ -67,6 +68,8 @@ pub(crate) struct ScenarioSource {
     withheld_variables: Vec<String>,
     /// The files of its docker client.
     files: ReadFile,
+    /// What runs as its controllers.
+    programs: Programs,
     bytes: Vec<u8>,
 }
 
@@ -87,6 +90,7 @@ impl ScenarioSource {
             variables: Variables::new(),
             withheld_variables: Vec::new(),
             files: Arc::new(files::read_referenced),
+            programs: Programs::default(),
             bytes,
         }
     }
@@ -112,6 +116,20 @@ impl ScenarioSource {
         } else if self.is_imported {
             mark_generated(&mut scenario.setup, self.label.clone(), &[]);
         }
+        self.programs.bind(&mut scenario)?;
+        Ok(scenario)
+    }
+
+    /// Gives its controllers their programs.
+    pub(crate) fn with_programs(self, programs: &Programs) -> Self {
+        ScenarioSource { programs: programs.clone(), ..self }
+    }
+
+    /// Reads an edited copy of its text.
+    pub(crate) fn parse_text(&self, text: &str) -> Result<Scenario, ScenarioErrors> {
+        let mut scenario =
+            Scenario::parse_beside(text, &self.label, &ScenarioOptions::default(), &self.client())?;
+        self.programs.bind(&mut scenario)?;
         Ok(scenario)
     }
 

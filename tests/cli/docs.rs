@@ -5,6 +5,8 @@
 //! | `yaml` with a line `name: X`, or a first line `# X.yml` | writes that file; if a command has written it already, both must be equal |
 //! | `diff` | applies the change to that file |
 //! | `text` that begins with `$ ` | runs the commands in bash and compares their output; `...` stands for any lines |
+//!
+//! Sessions with `--controller` need the docker client, so they are followed only with `REAL_DOCKER=1`.
 #![cfg(unix)]
 mod options;
 
@@ -19,6 +21,12 @@ use crate::common::{command, files, finish, folder, run};
 /// Ends the output of each command of a session.
 const SEPARATOR: char = '\u{1e}';
 
+const CONTROLLERS: &str = "docs/guides/controllers.md";
+
+fn has_docker() -> bool {
+    std::env::var_os("REAL_DOCKER").is_some()
+}
+
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
@@ -26,7 +34,7 @@ fn root() -> &'static Path {
 #[test]
 fn the_readme_shows_real_output() {
     let (folder, commands) = follow("README.md");
-    assert_eq!(commands, 4);
+    assert_eq!(commands, if has_docker() { 7 } else { 4 });
     let chart = fs::read_to_string(folder.join("out/tasks.svg")).expect("the report has the chart");
     expect_file!["../../docs/crash-tasks.svg"].assert_eq(&chart);
 }
@@ -38,8 +46,15 @@ fn each_guide_opens_with_a_command_and_its_output() {
     {
         let text = read(&page);
         assert!(text.split("```").nth(1).is_some_and(|block| block.starts_with("text\n$ ")), "{page}");
-        follow(&page);
+        if page != CONTROLLERS {
+            follow(&page);
+        }
     }
+}
+
+#[test]
+fn the_guide_to_controllers_shows_real_output() {
+    assert_eq!(follow(CONTROLLERS).1 > 3, has_docker());
 }
 
 #[test]
@@ -103,6 +118,7 @@ fn follow(page: &str) -> (PathBuf, usize) {
                 }
             }
             ("diff", diff) => apply(diff, &file),
+            ("text", session) if session.contains("--controller") && !has_docker() => {}
             ("text", session) if session.starts_with("$ ") => {
                 let session = format!("\n{session}");
                 let steps: Vec<Vec<&str>> =

@@ -39,6 +39,29 @@ fn transcript([lines, expected]: [&Path; 2]) {
 }
 
 #[test]
+fn a_remote_engine_is_reached_through_the_network() {
+    let text = "
+name: remote
+cluster: { start: empty, managers: [control], workers: [node1, node2] }
+timeline:
+  - at: 0s
+    on: control
+    script: |
+      for round in 1 2 3; do docker -H node1 ps -q; echo cut $?; sleep 10; done
+      ssh node2 ufw allow 22
+      ssh node2 ufw enable
+      DOCKER_HOST=tcp://node2:2375 docker ps -q; echo closed $?
+      docker -H ssh://node2 ps -q; echo open $?
+  - { at: 5s, fault: { cut: [node1, all], for: 10s } }
+until: 60s";
+    let folder = folder("lab-remote");
+    fs::write(folder.join("remote.yaml"), text).expect("written");
+    let run = script(&folder, &["run", "remote.yaml"]);
+    let printed = |line: usize| run["script"][line]["stdout"].as_str().expect("a text");
+    assert_eq!([printed(0), printed(3), printed(4)], ["cut 0\ncut 1\ncut 0\n", "closed 1\n", "open 0\n"]);
+}
+
+#[test]
 fn what_a_page_says_about_saving_writes_no_file() {
     let folder = folder("lab-page-saves");
     let page = "# T\n```\ndocker swarm init\n```\nCopy the token and\nsave it.yml\n\n```\nhostname\n```\nsave mine.yaml\n";

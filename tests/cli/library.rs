@@ -2,11 +2,13 @@
 #![cfg(feature = "proptest")]
 mod around;
 mod cases;
+mod controller_bugs;
 mod exercised;
 mod guide;
 mod harness;
 mod measures;
 mod planted;
+mod processes;
 mod wide;
 mod zones;
 

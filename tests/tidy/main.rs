@@ -62,7 +62,7 @@ const MODULES: &[(&str, Layers)] = &[
             &["container", "filters"],
             &["session", "stubs"],
             &["routes", "control", "clients", "measures"],
-            &["server"],
+            &["server", "controller"],
         ],
     ),
 ];

@@ -116,6 +116,14 @@ limits! {
         "use fewer seeds, values or orders";
     COMBINATIONS: Count(100_000), "number of combinations of `--vary`", "vary fewer parameters, or use fewer values";
     RANGE_VALUES: Count(10_000), "number of values in a range of `--vary`", "use a larger step";
+    CONTROLLERS: Count(20), "number of controllers", "test them in several scenarios";
+    CONTROLLER_TICKS: Count(10_000), "number of ticks of a controller", "use a longer `every`, or an earlier `until`";
+    CONTROLLER_REQUESTS: Count(10_000), "number of requests and sleeps in one tick of a controller",
+        "end the tick instead of polling, and look again in the next one";
+    CONTROLLER_SECONDS: Count(30), "number of real seconds that the command of a controller takes for one tick",
+        "let it do one round and exit: its own `sleep` and timers pass no simulated time";
+    CONTROLLER_OUTPUT: Bytes(16 * MIB), "size of what the command of a controller prints in one tick",
+        "print less, or redirect its output";
     MISSION_PARTS: Count(100), "number of steps, checks or wrong solutions of a mission", "split the mission";
     SOLUTION_FILE: Bytes(MIB), "size of a solution of a mission", "check that the path names the right file";
     SOLUTION_SECONDS: Count(3_600), "number of virtual seconds that a solution of a mission takes",

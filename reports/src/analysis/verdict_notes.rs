@@ -2,6 +2,7 @@
 use sim_core::Recording;
 use sim_core::model::setup::UserData;
 
+use crate::analysis::controllers::{ControllerDefect, ControllerLog};
 use crate::analysis::lasting::LastingHarm;
 use crate::analysis::untested::Untested;
 
@@ -16,6 +17,8 @@ pub struct VerdictNotes {
     pub unexpected: Vec<LastingHarm>,
     /// True if such harm fails the run.
     pub fails_on_harm: bool,
+    /// What the controllers have done.
+    pub controllers: Vec<ControllerLog>,
 }
 
 impl VerdictNotes {
@@ -27,6 +30,7 @@ impl VerdictNotes {
             is_strict: false,
             unexpected: Vec::new(),
             fails_on_harm: false,
+            controllers: Vec::new(),
         };
         recording.census.untested.get().unwrap_or(&EMPTY)
     }
@@ -34,6 +38,12 @@ impl VerdictNotes {
     /// Replaces the notes of a recording.
     pub fn store_in(self, recording: &mut Recording) {
         recording.census.untested = UserData::new(self);
+    }
+
+    /// Why a controller could not be tested, if one could not.
+    #[must_use]
+    pub fn controller_defect(&self) -> Option<&ControllerDefect> {
+        self.controllers.iter().find_map(|log| log.defect.as_ref())
     }
 
     /// True if the run fails because of them.

@@ -17,6 +17,7 @@ use crate::analysis::run::is_long_run;
 use crate::analysis::untested::Untested;
 use crate::analysis::verdict_notes::VerdictNotes;
 use crate::formats::answer::{answer_json, incident_json};
+use crate::formats::controllers::controllers_json;
 use crate::formats::harms::harms_json;
 use crate::formats::long_run::long_run_json;
 use crate::formats::losses::{losses_json, remedies_json};
@@ -94,6 +95,9 @@ pub fn json_of_answer(answer: &RunAnswer<'_>) -> Value {
             "states": states,
         },
     });
+    if let logs @ [_, ..] = &VerdictNotes::of(run.recording).controllers[..] {
+        object["controllers"] = controllers_json(logs);
+    }
     if let Some(skipped) = run.view.skipped_time(run.recording.ended) {
         let (simulated, total) = crate::wording::pace::simulated_requests(run);
         object["fast_forward"] =

@@ -14,6 +14,7 @@ use crate::analysis::run::is_long_run;
 use crate::analysis::sites::SiteList;
 use crate::analysis::verdict_notes::VerdictNotes;
 use crate::formats::answer::{availability_lead, summary_sections};
+use crate::formats::controllers::controllers_text;
 use crate::formats::document::report::{Part, Report, Section, Topic, sections_text};
 use crate::formats::load_files::load_file_parts;
 use crate::formats::long_run::long_run_sections;
@@ -31,6 +32,9 @@ use crate::wording::sites::SITES_MAX;
 use crate::wording::story::story_of_report;
 use crate::wording::text::{ReportStyle, Text, Tone, on_one_line};
 use crate::{ExpectationResult, ExpectationStatus, Run, say};
+
+/// The most lines for the requests of each controller, unless details are asked for.
+const CONTROLLER_LINES: usize = 60;
 
 /// The whole report, without what prevents losses.
 #[must_use]
@@ -163,6 +167,11 @@ pub fn report_for_page(answer: &RunAnswer<'_>, caveat: Text, locale: Locale) -> 
 fn closing_sections(words: &AnswerWords<'_>, caveat: Text, style: ReportStyle) -> Vec<Section> {
     let (run, locale) = (words.answer.run, style.locale);
     let mut sections = Vec::new();
+    let controllers =
+        controllers_text(&VerdictNotes::of(run.recording).controllers, style.limit(CONTROLLER_LINES), locale);
+    if !controllers.is_empty() {
+        sections.push(Section::new(Topic::Incidents, vec![Part::Gap, Part::Prose(controllers)]));
+    }
     if !run.expectations.is_empty() {
         let title = say!(locale, "report-expectations");
         sections.push(Section::titled(Topic::Expectations, title, vec![checks(run.expectations, locale)]));

@@ -22,8 +22,10 @@ mod fault;
 mod harness;
 mod invariant;
 mod measures;
+pub(crate) mod processes;
 mod query;
 mod requests;
+mod resident;
 mod service;
 mod status;
 
@@ -47,15 +49,18 @@ pub use self::builder::{ClusterBuilder, Machine};
 pub(crate) use self::command::ANSWER_TIMEOUT;
 pub use self::command::{CommandFailure, CommandOutput};
 use self::controller::Controllers;
+pub(crate) use self::controller::without_replayed_commands;
 pub use self::converge::NotConverged;
-pub use self::details::{NodeDetails, TaskDetails};
+pub use self::details::{NodeDetails, ServiceDetails, TaskDetails};
 #[doc(hidden)]
 pub use self::harness::{GENERATED, Trial};
 pub use self::harness::{Harness, RunFailure};
 use self::invariant::Invariants;
 pub use self::invariant::{Claim, InvariantFailure};
+use self::processes::Processes;
 pub use self::query::QueryError;
 pub use self::requests::Requests;
+pub use self::resident::Controller;
 pub use self::service::Service;
 pub use self::status::{NodeStatus, ServiceStatus, TaskStatus};
 use crate::scenario::commands_of;
@@ -83,6 +88,7 @@ pub struct Cluster {
     is_checked: bool,
     invariants: Invariants,
     controllers: Controllers,
+    processes: Processes,
     /// In the run of a harness: the services that were asked for while they did not exist.
     missed: Option<Arc<Mutex<SortedSet<String>>>>,
     /// The sources of [`Cluster::send`] whose requests come from a service.
@@ -208,6 +214,7 @@ impl Cluster {
             is_checked: false,
             invariants: Invariants::default(),
             controllers: Controllers::default(),
+            processes: Processes::default(),
             missed: None,
             senders: Vec::new(),
             converged: SimTime::ZERO,

@@ -14,6 +14,9 @@ use crate::source_file::{SourceFile, TextPosition};
 use crate::words::Words;
 use crate::yaml::YamlPosition;
 
+/// The subject of the entry that says that a counterexample lacks its placement policy.
+pub(crate) const POLICY_SUBJECT: &str = "policy";
+
 /// The inputs of one file.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Declared {

@@ -26,12 +26,26 @@ pub enum ExtendedCondition {
     Data(DataCondition),
     /// For a service or a traffic source: a service level objective.
     Objective(Objective),
+    /// For the cluster: the standalone containers with a label whose processes run.
+    Containers(ContainerCount),
+}
+
+/// How many standalone containers with a label must run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ContainerCount {
+    /// The label, as `NAME` or `NAME=VALUE`.
+    pub label: String,
+    /// The hosts on which they count. Empty: all.
+    pub hosts: Vec<HostId>,
+    /// Their number.
+    pub alive: Bounds,
 }
 
 /// The key of an extended condition in scenario files.
 pub fn extended_key(condition: &ExtendedCondition) -> &'static str {
     match condition {
-        ExtendedCondition::Alive(_) => "alive",
+        ExtendedCondition::Alive(_) | ExtendedCondition::Containers(_) => "alive",
         ExtendedCondition::Late(_) => "late",
         ExtendedCondition::Data(_) => "data",
         ExtendedCondition::Objective(objective) => objective.key(),

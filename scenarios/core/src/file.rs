@@ -6,6 +6,7 @@
 //!
 //! The doc comments of the tables and their fields are written for users: editors show them, through the JSON Schema.
 mod cluster;
+mod controllers;
 mod data;
 mod expectations;
 mod failures;
@@ -23,6 +24,7 @@ mod timeline;
 mod unknown_keys;
 
 pub(crate) use self::cluster::*;
+pub(crate) use self::controllers::*;
 pub(crate) use self::data::*;
 pub use self::expectations::*;
 pub(crate) use self::failures::*;
@@ -69,6 +71,8 @@ tables! {
         images: NamedTable<Spanned<ImageFile>>,
         /// Settings of all workloads under `--also kubernetes`. They have no effect on Swarm.
         kubernetes: Option<KubernetesFile>,
+        /// Programs of yours that run on hosts at an interval, and use Docker's API.
+        controllers: Vec<Spanned<ControllerFile>>,
         /// Commands, faults, traffic and notes, in order of time.
         timeline: Vec<Spanned<EntryFile>>,
         /// Faults that happen again and again at random times. They require `until`.
@@ -79,5 +83,7 @@ tables! {
         until: Option<YamlText>,
         /// What must be true. A run fails if an expectation does not hold.
         expect: Vec<Spanned<ExpectationFile>>,
+        /// What a Rust test has found with this scenario. Such tests write this key.
+        counterexample: Option<Spanned<CounterexampleFile>>,
     }
 }

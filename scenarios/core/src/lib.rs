@@ -9,6 +9,7 @@
 
 pub mod cluster;
 mod compat;
+mod controllers;
 mod declared;
 #[doc(hidden)]
 pub mod edit;
@@ -63,9 +64,9 @@ use docker_commands as docker;
 pub use docker_commands::{api, deploy_of_objects, shell, stack_deploy, suggest, units};
 pub use error::{CommandProblem, Location, NameKind, Problem, ScenarioError, ScenarioErrors};
 pub use expect::{
-    Bounds, ClusterCondition, CommandOutcome, DataCondition, ExpectationSubject, ExtendedCondition,
-    ManagerCondition, NodeCondition, Objective, Replica, RequestCount, ServiceCondition, TaskCondition,
-    TaskName, TrafficCondition, When,
+    Bounds, ClusterCondition, CommandOutcome, ContainerCount, DataCondition, ExpectationSubject,
+    ExtendedCondition, ManagerCondition, NodeCondition, Objective, Replica, RequestCount, ServiceCondition,
+    TaskCondition, TaskName, TrafficCondition, When,
 };
 pub use explain::NoSuchTask;
 #[doc(hidden)]
@@ -77,7 +78,13 @@ pub use stacks::limits;
 /// What only the crates of this workspace use. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::cluster::processes::EngineAccess;
+    pub use crate::cluster::processes::seam::{
+        ApiRequest, ApiResponse, EngineApi, Process, Program, Progress, RequestKind, Resume, SharedProgram,
+        Transfer, Yield, bind_programs,
+    };
     pub use crate::cluster::{GENERATED, Trial};
+    pub use crate::controllers::{DeclaredController, has_controllers};
     pub use crate::declared::{generated_label, mark_generated};
     pub use crate::docker::ParsedCommand;
     pub use crate::entries::{EntryKind, WrittenEntry};

@@ -6,6 +6,7 @@
 mod addresses;
 mod client_network;
 mod cluster;
+mod controllers;
 mod data;
 mod existing;
 mod expectations;
@@ -44,6 +45,7 @@ use self::reader::{Reader, number};
 pub(crate) use self::scripts::{Script, ScriptEntry, Scripts};
 pub(crate) use self::timeline::selected;
 use self::timeline::{KnownServices, PlannedRun, ResolvedTimeline};
+use crate::controllers::DeclaredController;
 use crate::error::{NameKind, Problem, ScenarioErrors};
 use crate::expect::budget::error_budgets;
 use crate::expect::named_times;
@@ -124,6 +126,19 @@ pub(crate) fn resolve(
     }
 
     check_scripts(&mut reader, &timeline);
+    let is_played_beforehand =
+        !timeline.scripts.is_empty() || !timeline.plan.is_empty() || reader.extensions.fast_forward.is_some();
+    // Until the scripts are played, the expectations are not read, and the end is not known.
+    let known_end = if matches!(scripts, Scripts::Played { .. }) { until } else { SimTime::FAR_FUTURE };
+    controllers::check(
+        &mut reader,
+        &timeline.controllers,
+        is_played_beforehand,
+        (known_end, options.until.unwrap_or(until)),
+    );
+    if let Some(counterexample) = &file.counterexample {
+        reader.within("counterexample", |reader| controllers::counterexample(reader, counterexample));
+    }
     if matches!(scripts, Scripts::Played { .. }) {
         check_times(&mut reader, until, &timeline.times, &expectations);
     }
@@ -155,6 +170,7 @@ pub(crate) fn resolve(
     parameters::declare_unused(&mut reader, &file.params);
     reader.declared.source = Some(Arc::new(source.to_file()));
     reader.declared.store_in(&mut setup);
+    DeclaredController::store_in(timeline.controllers, &mut setup);
     if let Some(sites) = sites {
         sites.store_in(&mut setup);
     }

@@ -7,6 +7,7 @@
 mod alike;
 mod belief;
 mod condition;
+mod containers;
 mod coverage;
 mod data;
 pub(crate) mod further;
@@ -22,7 +23,7 @@ pub(crate) mod without;
 
 use std::sync::Arc;
 
-use reports::internal::{Untested, VerdictNotes};
+use reports::internal::{CONTROLLER_LINES_MAX, Untested, VerdictNotes, controllers_text};
 use reports::locale::Locale;
 use sim_core::internal::measure::SeriesOptions;
 use sim_core::kernel::{SimTime, SortedSet};
@@ -34,7 +35,7 @@ use sim_core::{Simulation, View};
 pub use self::alike::{Alike, families};
 pub(crate) use self::condition::objectives;
 use self::progress::{RunState, ScenarioRun};
-use crate::cluster::{Cluster, Harness, RunFailure, Trial};
+use crate::cluster::{Cluster, Harness, RunFailure, Trial, without_replayed_commands};
 pub use crate::compat::runner::*;
 pub use crate::scenario::{Judgement, Verdict};
 use crate::{Scenario, load};
@@ -148,7 +149,9 @@ impl RunOutcome {
     #[must_use]
     pub fn passed(&self) -> bool {
         let failed = self.judgements.iter().any(|judgement| judgement.verdict == Verdict::Failed);
-        !failed && self.simulation.violations().is_empty()
+        !failed
+            && self.simulation.violations().is_empty()
+            && VerdictNotes::of(&self.recording).controller_defect().is_none()
     }
 
     /// The inputs that had no effect, and the expectations that passed without evidence, in the order of their lines. They do not
@@ -186,7 +189,12 @@ impl Harness {
     /// The first claim that has failed, or else the expectations of the scenario that did. A mistake in the test itself is an
     /// error too: see [`RunFailure`].
     pub fn run(&self, scenario: &Scenario) -> Result<Cluster, RunFailure> {
-        let Trial { cluster, failure, reached, .. } = self.trial(scenario);
+        let Trial { cluster, mut failure, reached, .. } = self.trial(scenario);
+        if let Some(RunFailure::Invariant(broken)) = &mut failure {
+            broken.causes +=
+                &controllers_text(cluster.controller_logs(), CONTROLLER_LINES_MAX, Locale::ENGLISH)
+                    .to_string();
+        }
         let unreached = reached.into_iter().find(|(_, has_held)| !has_held);
         failure.or(unreached.map(|(name, _)| RunFailure::NeverReached(name))).map_or(Ok(cluster), Err)
     }
@@ -202,6 +210,10 @@ impl Harness {
     #[doc(hidden)]
     #[must_use]
     pub fn observed_trial(&self, scenario: &Scenario, observer: &mut dyn RunObserver) -> Trial {
+        let scenario = &mut scenario.clone();
+        if let Err(failure) = self.bind(&mut scenario.setup) {
+            return Trial::refused(self.start(scenario), failure);
+        }
         let run = |observer: &mut dyn RunObserver| {
             let cluster = self.start_with(scenario, self.looks_at_every_instant());
             RunState::on(cluster, scenario, RunOptions::default()).into_trial(observer)
@@ -213,11 +225,12 @@ impl Harness {
             trial.failure = Some(RunFailure::NotDeterministic(time));
             trial.entries = Vec::new();
         }
+        trial.cluster.untested.retain(|entry| !self.supplies(entry));
         trial
     }
 
     /// The cluster of a scenario at time zero. Its timeline happens as you let time pass; its expectations are not checked.
-    /// It does not use fast-forward.
+    /// It does not use fast-forward, and starts no [process](Harness::process).
     #[must_use]
     pub fn start(&self, scenario: &Scenario) -> Cluster {
         self.start_with(scenario, true)
@@ -230,9 +243,13 @@ impl Harness {
             // Other managers lead in an exact run.
             crate::generated::generate(&mut setup, scenario.seed);
         }
+        let has_own_controllers = !self.controller_intervals().is_empty();
+        if has_own_controllers {
+            setup.timeline = without_replayed_commands(&setup, &scenario.command_names);
+        }
         let setup = load::played_with(Arc::new(setup), scenario.seed);
         let mut cluster = self.start_setup(setup, scenario.seed, Keep::Facts);
-        cluster.adopt_replayed_commands(&scenario.command_names);
+        cluster.adopt_replayed_commands(&scenario.command_names, has_own_controllers);
         cluster
     }
 }

@@ -7,7 +7,7 @@ use sim_core::model::setup::{Stimulus, TimelineEntry};
 use sim_core::model::{CommandId, DockerCommand, Setup};
 
 use crate::error::Location;
-use crate::expect::{ExpectationSubject, ExtendedCondition, Objective, When};
+use crate::expect::{ContainerCount, ExpectationSubject, ExtendedCondition, Objective, When};
 
 /// A scenario. All names are resolved and all units are integers, so it cannot be invalid any more.
 #[derive(Clone, Debug)]
@@ -76,8 +76,20 @@ impl Expectation {
     pub fn objectives(&self) -> impl Iterator<Item = &Objective> {
         self.extended_conditions().iter().filter_map(|condition| match condition {
             ExtendedCondition::Objective(objective) => Some(objective),
-            ExtendedCondition::Alive(_) | ExtendedCondition::Late(_) | ExtendedCondition::Data(_) => None,
+            ExtendedCondition::Alive(_)
+            | ExtendedCondition::Late(_)
+            | ExtendedCondition::Data(_)
+            | ExtendedCondition::Containers(_) => None,
         })
+    }
+
+    /// The standalone containers that it counts, if they are its subject.
+    pub(crate) fn counted_containers(&self) -> Option<&ContainerCount> {
+        if let [ExtendedCondition::Containers(count)] = self.extended_conditions() {
+            Some(count)
+        } else {
+            None
+        }
     }
 }
 

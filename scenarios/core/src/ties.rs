@@ -14,6 +14,7 @@ use sim_core::model::{Subject, TaskId};
 
 use self::outcome::{Aspect, Outcome};
 use crate::Scenario;
+use crate::controllers::has_controllers;
 use crate::runner::further::Purpose;
 use crate::runner::progress::work;
 use crate::runner::{NoRunObserver, RunOutcome};
@@ -71,13 +72,13 @@ struct Effect {
 }
 
 impl<'a> TieCheck<'a> {
-    /// Plans the draws for a finished run, which must have kept its facts. There are none if it had no tasks or was large.
+    /// Plans the draws for a finished run, which must have kept its facts. There are none if it had no tasks, was large, or has controllers.
     #[must_use]
     pub fn new(scenario: &'a Scenario, run: &RunOutcome, scope: Scope) -> Self {
         let work = work(&run.simulation);
         let affordable = Purpose::Ties.runs(work);
         let has_tasks = run.recording.census.tasks().next().is_some();
-        let first = match has_tasks && affordable >= DRAWS_MIN {
+        let first = match has_tasks && affordable >= DRAWS_MIN && !has_controllers(&scenario.setup) {
             true => Outcome::within(scope, scenario, run),
             false => Outcome::default(),
         };

@@ -2,6 +2,7 @@
 //!
 //! Each kind of input has a module. The runner adds the expectations that have passed without evidence.
 mod commands;
+pub(crate) mod controllers;
 mod faults;
 pub(crate) mod images;
 mod placement;

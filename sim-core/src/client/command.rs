@@ -31,7 +31,7 @@ use crate::model::standalone::Bridge;
 use crate::model::{ClusterSpec, NodeId};
 use crate::protocol::{
     ApiError, ApiRead, ApiRequest, ApiResponse, ApiWrite, EngineInfo, EngineNetworks, EngineResponse,
-    LocalAnswer, ServiceVersion,
+    LocalAnswer, ReadVersion,
 };
 
 /// The warning before the ingress network is removed, with the prompt and the user's answer.
@@ -75,7 +75,7 @@ pub(crate) struct CommandRun {
     unknown_image: Option<String>,
     /// The service as `service update` has read it before it asks the registry.
     #[digest(skip = "the answers determine it")]
-    read_version: Option<ServiceVersion>,
+    read_version: Option<ReadVersion>,
     /// What `service logs` has learned so far.
     #[digest(skip = "added with `engine_networks`")]
     service_log: ServiceLog,

@@ -98,7 +98,11 @@ impl SimulatedCluster {
                 }
             }
             for (command, details) in self.host_mut(id).clients.take_finished() {
-                self.command_details.insert(command, details);
+                if self.setup.command(command).is_probe {
+                    self.command_details.insert_even_if_empty(command, details);
+                } else {
+                    self.command_details.insert(command, details);
+                }
             }
             self.follow_manager(id);
             self.deliver_answers(id, effects);

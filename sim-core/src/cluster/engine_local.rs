@@ -94,6 +94,13 @@ impl<'a> HostView<'a> {
         self.cluster.resolve_in(self.host, container, name)
     }
 
+    /// The time in which a packet gets to another host and back. None if no answer comes.
+    #[must_use]
+    pub fn round_trip_to(self, other: HostId) -> Option<crate::kernel::SimDuration> {
+        let reach = self.cluster.probe_host(self.host, Some(other), None, self.effects);
+        if let Reach::Host { round_trip, .. } = reach { Some(round_trip) } else { None }
+    }
+
     /// What a packet meets that it sends, or one of its containers.
     #[must_use]
     pub fn probe(self, container: Option<TaskId>, address: Ipv4Addr, port: Port) -> Reach {

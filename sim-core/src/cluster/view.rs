@@ -46,6 +46,13 @@ pub fn has_proxy_notice(view: View<'_>, notice: &(Option<ServiceId>, ProxyProble
     view.cluster.traffic.proxies.values().any(|proxy| proxy.has_notice(notice))
 }
 
+/// The standalone containers of all hosts, also those that were removed last.
+pub fn standalone_containers(
+    view: View<'_>,
+) -> impl Iterator<Item = &Arc<crate::model::standalone::Standalone>> {
+    view.cluster.standalones.containers.values()
+}
+
 impl<'a> View<'a> {
     pub(crate) fn new(cluster: &'a SimulatedCluster) -> Self {
         View { cluster, effects: None }

@@ -31,10 +31,12 @@ impl ExtendedCommand {
 }
 
 impl RunInput {
-    /// True if a command only reports what the lab shell knows: the end of a program, or missing paths. No user has typed it, so it is not recorded.
+    /// True if a command only reports what the lab shell knows: the end of a program, or missing paths. No user has typed it, so it is not
+    /// recorded. Neither is a probe.
     pub(crate) fn is_report(&self, command: crate::model::CommandId) -> bool {
-        let extended = self.command(command).extended.as_deref();
-        matches!(extended, Some(ExtendedCommand::Local(local)) if matches!(**local, LocalCommand::Exit { .. } | LocalCommand::MissingPaths(_)))
+        let options = self.command(command);
+        options.is_probe
+            || matches!(options.extended.as_deref(), Some(ExtendedCommand::Local(local)) if matches!(**local, LocalCommand::Exit { .. } | LocalCommand::MissingPaths(_)))
     }
 
     /// The docker command whose requests a client sends. None if the one in the timeline is a mere stand-in.

@@ -50,6 +50,8 @@ static NONE: Extensions = Extensions {
     generated: UserData::EMPTY,
     load_files: UserData::EMPTY,
     sites: UserData::EMPTY,
+    controllers: UserData::EMPTY,
+    controller_programs: UserData::EMPTY,
     declared: UserData::EMPTY,
 };
 
@@ -166,6 +168,7 @@ fn options(extensions: &Extensions, id: CommandId) -> CommandOptions {
         moves_to: extensions.host_changes.get(&id).copied(),
         networking: extensions.init_networking.get(&id).cloned(),
         address: extensions.adopted_addresses.get(&id).copied(),
+        ..CommandOptions::default()
     }
 }
 
@@ -211,6 +214,25 @@ pub fn end_in(simulation: &mut Simulation, of: usize) -> Option<Stimulus> {
     let input = simulation.input_mut();
     let beginning = input.released.timeline[of].stimulus.clone();
     input.stimulus(|extensions, name| end_stimulus((of, &beginning), extensions, name))
+}
+
+/// Lets the write of a command that has not begun fail unless its object still has this version. Call it after `extend_command`.
+pub fn base_on_version(simulation: &mut Simulation, command: CommandId, version: u64) {
+    simulation.input_mut().commands.entry(command).or_default().based_on = Some(version);
+}
+
+/// Makes a probe of a command that has not begun: it leaves no fact, and [`probe_result`] tells how it has ended.
+pub fn mark_as_probe(simulation: &mut Simulation, command: CommandId) {
+    simulation.input_mut().commands.entry(command).or_default().is_probe = true;
+}
+
+/// The details of a probe, once it has ended.
+#[must_use]
+pub fn probe_result(
+    simulation: &Simulation,
+    command: CommandId,
+) -> Option<&crate::model::details::CommandDetails> {
+    simulation.view().all_command_details().stored(command)
 }
 
 impl Simulation {

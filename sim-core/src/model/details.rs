@@ -81,6 +81,14 @@ impl DetailsByCommand {
         }
     }
 
+    pub(crate) fn insert_even_if_empty(&mut self, command: CommandId, details: CommandDetails) {
+        self.0.insert(command, Arc::new(details));
+    }
+
+    pub(crate) fn stored(&self, command: CommandId) -> Option<&CommandDetails> {
+        self.0.get(&command).map(Arc::as_ref)
+    }
+
     pub(crate) fn get(&self, command: CommandId) -> &CommandDetails {
         static EMPTY: CommandDetails = CommandDetails {
             errors: Vec::new(),

@@ -83,6 +83,10 @@ pub struct CommandOptions {
     pub(crate) networking: Option<SwarmNetworking>,
     /// The address that its host takes just before it.
     pub(crate) address: Option<Ipv4Addr>,
+    /// The version that the object of its write must still have.
+    pub(crate) based_on: Option<u64>,
+    /// True if it stands for the way of a read to the leader, and is not recorded.
+    pub(crate) is_probe: bool,
 }
 
 impl RunInput {
@@ -111,8 +115,14 @@ impl RunInput {
 
     /// The options of a command, which are empty for most.
     pub fn command(&self, id: CommandId) -> &CommandOptions {
-        static NONE: CommandOptions =
-            CommandOptions { extended: None, moves_to: None, networking: None, address: None };
+        static NONE: CommandOptions = CommandOptions {
+            extended: None,
+            moves_to: None,
+            networking: None,
+            address: None,
+            based_on: None,
+            is_probe: false,
+        };
         self.commands.get(&id).unwrap_or(&NONE)
     }
 }

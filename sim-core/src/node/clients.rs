@@ -172,8 +172,12 @@ impl DockerClients {
             ),
             None => CommandRun::empty(self.seed, engine_state),
         };
-        if let Some(extended) = &engine_state.setup.command(command.id).extended {
+        let options = engine_state.setup.command(command.id);
+        if let Some(extended) = &options.extended {
             run.extend(extended.clone());
+        }
+        if let Some(version) = options.based_on {
+            run.base_on(version);
         }
         Client { command, run, then, started: effects.now(), fact, blame: None }
     }

@@ -36,9 +36,9 @@ pub(crate) enum Request {
 #[derive(Clone, Debug)]
 pub(crate) struct ApiCall {
     pub(crate) request: ApiRequest,
-    /// For an update of a service that the client has read in an earlier request: what it has read. All other writes
+    /// For an update of an object that the client has read in an earlier request: what it has read. All other writes
     /// read their object when they arrive.
-    pub(crate) based_on: Option<ServiceVersion>,
+    pub(crate) based_on: Option<ReadVersion>,
     /// The extended command that makes the request. It has the parts of a write that [`ApiRequest`] has no place for.
     pub(crate) extended: Option<Arc<ExtendedCommand>>,
 }
@@ -49,16 +49,17 @@ impl<R: Into<ApiRequest>> From<R> for ApiCall {
     }
 }
 
-/// A version of a service.
+/// The version of an object that a client has read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct ServiceVersion {
-    pub(crate) service: ServiceId,
+pub(crate) struct ReadVersion {
+    /// The service, if the client has looked it up by its name.
+    pub(crate) service: Option<ServiceId>,
     pub(crate) version: u64,
 }
 
-impl ServiceVersion {
+impl ReadVersion {
     pub(crate) fn of(service: &Service) -> Self {
-        ServiceVersion { service: service.id, version: service.meta.version }
+        ReadVersion { service: Some(service.id), version: service.meta.version }
     }
 }
 

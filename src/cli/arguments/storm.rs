@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum, ValueHint};
 
-use super::{Format, StackArguments, job_count, limited_seeds, whole_number};
+use super::{ControllerArguments, Format, StackArguments, job_count, limited_seeds, whole_number};
 
 #[derive(Args, Debug)]
 pub(crate) struct StormArguments {
@@ -25,7 +25,7 @@ pub(crate) struct StormArguments {
     pub(crate) out: PathBuf,
     /// Test the simulator with the random clusters of these seeds; 0..50 means 0 to 49
     #[arg(long, value_name = "A..B", value_parser = limited_seeds, help_heading = WITHOUT_FILE)]
-    #[arg(conflicts_with_all = ["stack", "faults", "at_once", "no_repair", "runs"], conflicts_with_all = StackArguments::IDS)]
+    #[arg(conflicts_with_all = ["stack", "faults", "at_once", "no_repair", "runs", "controllers"], conflicts_with_all = StackArguments::IDS)]
     pub(crate) seeds: Option<Range<u64>>,
     /// Also cut the power of whole zones
     #[arg(long, conflicts_with_all = ["compose_file", "basic"], help_heading = WITHOUT_FILE)]
@@ -52,7 +52,9 @@ pub(crate) struct AroundArguments {
     /// Never repair a fault or end a drain
     #[arg(long)]
     pub(crate) no_repair: bool,
-    /// Maximum number of fault combinations to try [default: as many as run in a few seconds]
+    #[command(flatten)]
+    pub(crate) controllers: ControllerArguments,
+    /// Maximum number of fault combinations to try [default: as many as run in a few seconds; 300 with controllers]
     #[arg(long, value_name = "N", value_parser = whole_number(1, 100_000_u32))]
     pub(crate) runs: Option<u32>,
     /// Output format
@@ -79,4 +81,5 @@ pub(crate) enum StormKind {
     Drain,
     Zone,
     Slow,
+    Interrupt,
 }

@@ -36,7 +36,7 @@ use crate::files::{
 use crate::progress::{self, RunBar};
 use crate::source::ScenarioSource;
 use crate::ties::Wanted;
-use crate::{ExitStatus, advice, output, ties};
+use crate::{ExitStatus, advice, controllers, output, ties};
 
 pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     if !arguments.without.is_empty() {
@@ -84,11 +84,14 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
             true => runner::run_in(&scenario, options, &mut observer, arguments.lang),
             false => runner::run_for_story(&scenario, options, &mut observer),
         })?;
+    controllers::check(&outcome)?;
+    controllers::remark_on_failed_ticks(&outcome);
     let notes = VerdictNotes {
         untested: source.untested(&scenario, &outcome),
         is_strict: arguments.strict,
         unexpected: outcome.unexpected_harm(&scenario),
         fails_on_harm: arguments.fail_on.is_some(),
+        controllers: VerdictNotes::of(&outcome.recording).controllers.clone(),
     };
     notes.store_in(&mut outcome.recording);
     let mut files = Transaction::default();

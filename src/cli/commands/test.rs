@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use indicatif::ProgressBar;
 use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
-use reports::internal::{UNTESTED_MAX, VerdictNotes, unexpected_sentence, untested_lines};
+use reports::internal::{ControllerDefect, UNTESTED_MAX, VerdictNotes, unexpected_sentence, untested_lines};
 use reports::locale::Locale;
 use reports::{Text, Tone, counted};
 use scenarios::runner::{self, RunOptions};
@@ -15,6 +15,7 @@ use sim_core::model::setup::Ties;
 
 use super::{check_duration, simulate};
 use crate::arguments::TestArguments;
+use crate::controllers::Programs;
 use crate::failure::CliError;
 use crate::files::Transaction;
 use crate::progress::VirtualTime;
@@ -51,6 +52,8 @@ struct Finished {
     /// The lines that report the run.
     text: Text,
     trace_hash: Option<u64>,
+    /// Why a controller could not be tested.
+    defect: Option<ControllerDefect>,
 }
 
 pub(crate) fn run(arguments: &TestArguments) -> Result<ExitStatus, CliError> {
@@ -62,6 +65,9 @@ pub(crate) fn run(arguments: &TestArguments) -> Result<ExitStatus, CliError> {
         }
     }
     let mut finished = run_all(&jobs, arguments, &pins);
+    if let Some(defect) = finished.iter().find_map(|run| run.defect.as_ref()) {
+        return Err(defect.into());
+    }
     explain_first_failures(&jobs, &mut finished, arguments, &pins);
     for run in &finished {
         output::print(&run.text)?;
@@ -92,7 +98,9 @@ pub(crate) fn run(arguments: &TestArguments) -> Result<ExitStatus, CliError> {
 
 /// All requested runs. If one of the files has an error, there are none.
 fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
-    let sources = sources(arguments)?;
+    let programs = Programs::of(&arguments.controllers)?;
+    let sources: Vec<_> =
+        sources(arguments)?.into_iter().map(|source| source.with_programs(&programs)).collect();
     let seeds: Vec<Option<u64>> = match &arguments.seeds {
         Some(seeds) => seeds.clone().map(Some).collect(),
         None => vec![None],
@@ -147,7 +155,11 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
     if arguments.check {
         jobs.iter().try_for_each(|job| check_duration(&job.scenario))?;
     }
-    if mistakes.is_empty() { Ok(jobs) } else { Err(CliError::Scenarios(mistakes)) }
+    if !mistakes.is_empty() {
+        return Err(CliError::Scenarios(mistakes));
+    }
+    programs.check_used(jobs.iter().map(|job| &*job.scenario))?;
+    Ok(jobs)
 }
 
 /// The scenarios of all arguments. The options for stack files apply to each stack among them.
@@ -239,6 +251,7 @@ fn run_one(
             has_unexpected_harm: false,
             text,
             trace_hash: None,
+            defect: None,
         };
     };
     let trace_hash = outcome.simulation.trace_hash();
@@ -251,10 +264,11 @@ fn run_one(
         is_strict: arguments.strict,
         unexpected: outcome.unexpected_harm(scenario),
         fails_on_harm: arguments.fail_on.is_some(),
+        controllers: VerdictNotes::of(&outcome.recording).controllers.clone(),
     };
     let passed = outcome.passed() && moved.is_none() && !notes.fails();
     let mut text = heading(scenario, passed);
-    if !passed {
+    if !passed && notes.controller_defect().is_none() {
         text.append(causes::failures(scenario, &job.label, &outcome, job.explains_failures));
     }
     text.append(untested_lines(outcome.untested(), UNTESTED_MAX, Locale::ENGLISH));
@@ -289,6 +303,7 @@ fn run_one(
         has_unexpected_harm: !notes.unexpected.is_empty(),
         text,
         trace_hash: Some(trace_hash),
+        defect: notes.controller_defect().cloned(),
     }
 }
 

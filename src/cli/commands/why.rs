@@ -18,7 +18,7 @@ use crate::arguments::{Format, WhyArguments};
 use crate::failure::CliError;
 use crate::progress::{self, RunBar, WithLatency};
 use crate::source::{Input, parse_with_engine};
-use crate::{ExitStatus, advice, output, ties};
+use crate::{ExitStatus, advice, controllers, output, ties};
 
 /// The subject that stands for an incident of a long run.
 const INCIDENT: &str = "incident";
@@ -171,6 +171,7 @@ fn under_swarm(
     {
         outcome = run_explaining(scenario.explain_request(&task).ok())?;
     }
+    controllers::check(&outcome)?;
     advice::check_causes(scenario, &mut outcome);
     let placement = PlacementExplanation { task: subject, decisions: outcome.simulation.explanations() };
     let run = Run { placement: Some(placement), ..finished_run(&info, &outcome, &[]) };

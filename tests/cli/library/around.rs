@@ -45,6 +45,7 @@ fn a_search_goes_from_single_faults_to_pairs_and_keeps_the_file_as_it_is() {
           - { at: 3s, fault: { crash: worker-1, for: 60s } }
           - { at: 4s, fault: { crash: worker-2, for: 60s } }
         until: 190s
+        counterexample: { claim: "enough run", at: 4s }
     "#]]
     .assert_eq(&file);
     assert_eq!(

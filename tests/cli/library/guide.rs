@@ -65,3 +65,20 @@ fn faults_around_a_scenario() -> Result<(), Box<dyn Error>> {
     assert!(found.to_string().contains("the shop has an application"), "{found}");
     Ok(())
 }
+
+#[test]
+fn a_controller_of_your_own() -> Result<(), Box<dyn Error>> {
+    let labeller = swarm_sim::controller::from_fn("labeller", |docker| {
+        let mut web = docker.service("web")?;
+        web.spec.labels.insert("seen".to_owned(), "yes".to_owned());
+        docker.update_service(&web)
+    });
+    let scenario = "
+        name: labels
+        cluster: { managers: 3 }
+        controllers: [{ name: labeller, on: manager-1, every: 30s }]
+        timeline: [{ at: 0s, docker: service create -d --name web --replicas 2 nginx }]
+        expect: [{ at: 200s, service: web, running: 2 }]";
+    ClusterCases::around_text(scenario)?.runs(20).check(&Harness::new().process(labeller))?;
+    Ok(())
+}

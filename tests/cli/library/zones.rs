@@ -65,6 +65,7 @@ fn only_the_outage_of_a_zone_shows_that_a_policy_fills_one() {
           - { at: 0s, docker: service create -d --name web --replicas 3 app }
           - { at: 3s, fault: { crash: a, for: 60s } }
         until: 189s
+        counterexample: { claim: "web is alive", at: 5s, policy: true }
     "#]]
     .assert_eq(&replayed(outages.check(&fills).expect_err("zone a has them all"), &fills));
     outages.check(&spreads).expect("zone b has a replica");
@@ -93,6 +94,7 @@ fn a_generated_outage_shrinks_to_the_hosts_that_it_needs() {
               - service create -d --name app-1 --replicas 1 app
           - { at: 5s, fault: { crash: az1, for: 16s } }
         until: 141s
+        counterexample: { claim: "at most one node is down", at: 20.478957527s }
     "#]]
     .assert_eq(&replayed(cases.check(&harness).expect_err("a zone can have two workers"), &harness));
 }
@@ -130,6 +132,7 @@ fn a_slow_link_shrinks_to_the_least_delay_that_does_harm() {
               - service create -d --name app-1 --replicas 1 app
           - { at: 5s, fault: { slow: [worker-1, all], by: 5s, for: 21s } }
         until: 146s
+        counterexample: { claim: "no node is down", at: 29.28027089s }
     "#]]
     .assert_eq(&replayed(cases.check(&harness).expect_err("heartbeats can be too late"), &harness));
 

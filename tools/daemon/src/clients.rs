@@ -6,6 +6,7 @@ mod wording;
 
 use std::collections::VecDeque;
 
+use reports::internal::RequestSummary;
 use scenarios::Cluster;
 use scenarios::cluster::CommandFailure;
 use serde_json::Value;
@@ -78,6 +79,16 @@ pub(crate) enum Outcome<'a> {
     Awaits(&'a SentCommand),
     /// It is a stream, or waits for something else.
     Open,
+}
+
+/// What the request of a controller asks for.
+pub(crate) fn summary(cluster: &Cluster, host: HostId, request: &Request) -> RequestSummary {
+    let interpreter = Interpreter::new(cluster, host, request, false);
+    RequestSummary {
+        words: interpreter.wording().map_or_else(|| interpreter.other_words(), |wording| wording.words),
+        is_write: !matches!(request.method.as_str(), "GET" | "HEAD") && !request.path.ends_with("/wait"),
+        rival_change: interpreter.rival_change(),
+    }
 }
 
 impl Clients {

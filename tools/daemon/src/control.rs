@@ -5,7 +5,7 @@ use scenarios::lab::{Exchange, Printed};
 use scenarios::units;
 use sim_core::model::HostId;
 
-use crate::session::{ANSWER_TIMEOUT, SessionError, SessionState, TranscriptEntry};
+use crate::session::{ANSWER_TIMEOUT, SessionError, SessionState, TranscriptEntry, parse_command};
 use crate::stubs::Stubs;
 
 /// The commands of [`Session::control`](crate::Session::control), one per line, for help texts.
@@ -105,11 +105,11 @@ fn run_docker_line(
     let has_more = input.is_some_and(|rest| !rest.trim().is_empty());
     let is_compound = command.contains(SHELL_SYNTAX);
     let shell = state.shell();
-    let parsed = state.parse(command, input);
+    let parsed = parse_command(state.cluster(), command, input);
     // A line with a mistake fails alike with and without its input, which must not be run as commands.
     let names_input =
         parsed.is_err() && !is_compound && command.split([' ', '=']).any(|word| word == "-" || word == "-c-");
-    let reads_input = has_more && names_input || parsed != state.parse(command, None);
+    let reads_input = has_more && names_input || parsed != parse_command(state.cluster(), command, None);
     match parsed {
         Ok(_) if reads_input || !has_more && !shell.has_variables_for(command) => {
             docker(state, shell.host(), command, input).map(ControlAnswer::Own)

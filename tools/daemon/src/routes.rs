@@ -1,4 +1,5 @@
 //! The routes of the Engine API: one table for reads, one for writes.
+mod backend;
 mod cache;
 mod containers;
 mod disk_usage;
@@ -19,6 +20,7 @@ use sim_core::EngineQuery;
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::{FileKind, HostId};
 
+pub(crate) use self::backend::Backend;
 pub(crate) use self::cache::ReadCache;
 use self::engine::Engine;
 pub use self::events::Events;
@@ -29,7 +31,7 @@ use crate::http::{Request, Response};
 use crate::session::SessionState;
 use crate::stubs::{Stubs, fixed};
 
-type State = SessionState<Stubs>;
+type Session = SessionState<Stubs>;
 
 /// The result of a request.
 pub enum Reply {
@@ -46,26 +48,36 @@ pub enum Reply {
 }
 
 /// Answers a request to the engine of a host.
-pub(crate) fn answer(state: &mut State, cache: &mut ReadCache, host: HostId, request: &Request) -> Reply {
+pub(crate) fn answer(state: &mut Session, cache: &mut ReadCache, host: HostId, request: &Request) -> Reply {
     let path = request.segments();
     if state.runs_on_demand && Engine::of(state, host).is_ok() {
         run_for_waiting_client(state, request, &path);
     }
     let is_silent = state.cluster().simulation().view().is_silent(host);
-    let reply = if is_read(request) {
-        read(state, cache, host, request, &path)
-    } else {
-        write(state, host, request, &path)
-    };
-    let reply = reply.unwrap_or_else(Reply::Done);
+    let reply = route(state, cache, host, request);
     if is_silent && !matches!(reply, Reply::Pending(_)) {
         return Reply::Pending(Pending::engine(request));
     }
     reply
 }
 
+/// Answers a request to a running engine, and lets no time pass.
+pub(crate) fn answer_at_once(state: &mut dyn Backend, host: HostId, request: &Request) -> Reply {
+    route(state, &mut ReadCache::default(), host, request)
+}
+
+fn route(state: &mut dyn Backend, cache: &mut ReadCache, host: HostId, request: &Request) -> Reply {
+    let path = request.segments();
+    let reply = if is_read(request) {
+        read(state, cache, host, request, &path)
+    } else {
+        write(state, host, request, &path)
+    };
+    reply.unwrap_or_else(Reply::Done)
+}
+
 /// Lets time pass if a request is that of a client that waits.
-fn run_for_waiting_client(state: &mut State, request: &Request, path: &[&str]) {
+fn run_for_waiting_client(state: &mut Session, request: &Request, path: &[&str]) {
     let filters =
         if path == ["tasks"] { Filters::of(request).unwrap_or_default() } else { Filters::default() };
     let mut stacks =
@@ -92,7 +104,7 @@ fn is_read(request: &Request) -> bool {
 }
 
 fn read(
-    state: &State,
+    state: &dyn Backend,
     cache: &mut ReadCache,
     host: HostId,
     request: &Request,
@@ -163,7 +175,7 @@ fn query(request: &Request, path: &[&str]) -> Result<EngineQuery, Response> {
     })
 }
 
-fn write(state: &mut State, host: HostId, request: &Request, path: &[&str]) -> Result<Reply, Response> {
+fn write(state: &mut dyn Backend, host: HostId, request: &Request, path: &[&str]) -> Result<Reply, Response> {
     // These look at the engine first, so they fail while it is down. Other commands wait or fail as the simulated client does.
     if let ["containers" | "exec" | "images" | "networks", ..] = path {
         Engine::of(state, host)?;
@@ -214,7 +226,7 @@ fn write(state: &mut State, host: HostId, request: &Request, path: &[&str]) -> R
 
 /// A write request to the engine of a host.
 struct Call<'a> {
-    state: &'a mut State,
+    state: &'a mut dyn Backend,
     host: HostId,
     request: &'a Request,
 }
@@ -224,8 +236,11 @@ impl Call<'_> {
         Engine::of(self.state, self.host)
     }
 
-    fn stubs(&mut self) -> &mut Stubs {
-        self.state.extra_mut()
+    /// The session, for a request that needs the lab shell or passes time. `what` names it in the refusal for a controller.
+    fn session(&mut self, what: &str) -> Result<&mut Session, Response> {
+        self.state
+            .session()
+            .ok_or_else(|| Response::error(501, &format!("{what} is not simulated for controllers")))
     }
 
     /// Refuses an update that is not based on the current version of its object.

@@ -32,6 +32,7 @@ use self::shell::ShellHistory;
 pub(crate) use self::shell::words_of;
 pub(crate) use self::transcript::{Serial, Transcript, TranscriptEntry};
 use self::waiting::Waiting;
+pub(crate) use self::waiting::{DEFAULT_MONITOR, is_changing};
 use crate::clock::Clock;
 
 /// The number of earlier states outside the simulation that are kept. They cannot be replayed.
@@ -87,13 +88,37 @@ struct Branch<Extra> {
 #[derive(Clone, Debug)]
 pub(crate) struct SentCommand {
     pub(crate) id: CommandId,
-    entry: Arc<Entry>,
+    at: SimTime,
+    /// Its entry in the script, if it belongs to a session.
+    entry: Option<Arc<Entry>>,
 }
 
 impl SentCommand {
-    pub(crate) fn sent_at(&self) -> SimTime {
-        self.entry.at
+    /// The command of a controller.
+    pub(crate) fn of_run(id: CommandId, at: SimTime) -> Self {
+        SentCommand { id, at, entry: None }
     }
+
+    pub(crate) fn sent_at(&self) -> SimTime {
+        self.at
+    }
+}
+
+/// Parses a command. It cannot read files of this machine.
+pub(crate) fn parse_command(
+    cluster: &Cluster,
+    line: &str,
+    input: Option<&str>,
+) -> Result<ParsedCommand, SessionError> {
+    let parsed = cluster.parse_extended_beside(line, input, &Client::without_files());
+    let mut parsed = parsed.map_err(|failure| match failure {
+        CommandFailure::Refused { problem, .. } => SessionError(problem),
+        CommandFailure::Failed(_) | CommandFailure::NoAnswer => SessionError(failure.to_string()),
+    })?;
+    if let (DockerCommand::Swarm(SwarmCommand::Unlock { key }), Some(typed)) = (&mut parsed.command, input) {
+        *key = UnlockKey::Text(typed.trim().to_owned());
+    }
+    Ok(parsed)
 }
 
 impl<Extra: Clone + Default> SessionState<Extra> {
@@ -209,9 +234,11 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         input: Option<&str>,
         limit: SimDuration,
     ) -> Result<SentCommand, SessionError> {
-        let command = self.parse(line, input)?;
+        let command = parse_command(self.cluster(), line, input)?;
         // Scenario files reject input that no command reads.
-        let input = input.filter(|_| self.parse(line, None).as_ref() != Ok(&command)).map(str::to_owned);
+        let input = input
+            .filter(|_| parse_command(self.cluster(), line, None).as_ref() != Ok(&command))
+            .map(str::to_owned);
         let address = lab::adopted_address(self.cluster(), host, &command.command);
         let line = line.to_owned();
         let command = Box::new(command);
@@ -223,7 +250,7 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         })?;
         let now = self.cluster().now();
         self.waiting.note_elapsed(entry.at, now);
-        Ok(SentCommand { id, entry })
+        Ok(SentCommand { id, at: entry.at, entry: Some(entry) })
     }
 
     /// The output of a command, once it has been answered.
@@ -231,25 +258,11 @@ impl<Extra: Clone + Default> SessionState<Extra> {
     /// # Errors
     /// If the session has gone back to before the command. Its id may belong to another command by now.
     pub(crate) fn output(&self, command: &SentCommand) -> Result<Option<CommandOutput>, SessionError> {
-        if !self.branch.script.iter().rev().any(|entry| Arc::ptr_eq(entry, &command.entry)) {
+        let is_its_entry = |entry| command.entry.as_ref().is_some_and(|own| Arc::ptr_eq(entry, own));
+        if !self.branch.script.iter().rev().any(is_its_entry) {
             return Err(SessionError("the cluster has gone back to a time before this request".to_owned()));
         }
-        Ok(self.cluster().answer_to(command.id, command.entry.at))
-    }
-
-    /// Parses a command. It cannot read files of this machine.
-    pub(crate) fn parse(&self, line: &str, input: Option<&str>) -> Result<ParsedCommand, SessionError> {
-        let parsed = self.cluster().parse_extended_beside(line, input, &Client::without_files());
-        let mut parsed = parsed.map_err(|failure| match failure {
-            CommandFailure::Refused { problem, .. } => SessionError(problem),
-            CommandFailure::Failed(_) | CommandFailure::NoAnswer => SessionError(failure.to_string()),
-        })?;
-        if let (DockerCommand::Swarm(SwarmCommand::Unlock { key }), Some(typed)) =
-            (&mut parsed.command, input)
-        {
-            *key = UnlockKey::Text(typed.trim().to_owned());
-        }
-        Ok(parsed)
+        Ok(self.cluster().answer_to(command.id, command.at))
     }
 
     /// Injects a fault, written as in a scenario file. An invalid one changes nothing.

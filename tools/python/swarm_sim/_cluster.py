@@ -24,6 +24,7 @@ _STACK_FILE = re.compile(
     r"""(?P<before>.*?\bstack\s+)(?:deploy|up|config)\b.*?\s(?:-c|--compose-file)[\s=]*"""
     r"""(?P<file>'[^']*'|"[^"]*"|[^\s'"]+)(?!\S)"""
 )
+_READ_SECONDS = 30
 _FILES_HELP = (
     "note: the cluster gets one stack file, but no other files and no relative paths. Write `environment` instead of "
     "`env_file`, and absolute paths in bind mounts. Create secrets and configs with "
@@ -35,13 +36,14 @@ _FILES_HELP = (
 class _UnixConnection(http.client.HTTPConnection):
     """An HTTP connection over a Unix domain socket."""
 
-    def __init__(self, path: str) -> None:
-        super().__init__("localhost")
+    def __init__(self, path: str, timeout: float | None) -> None:
+        super().__init__("localhost", timeout=timeout)
         self._path = path
 
     def connect(self) -> None:
         self.sock = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
         self.sock.connect(self._path)
+        self.sock.settimeout(self.timeout)
 
 
 class Cluster:
@@ -181,9 +183,12 @@ class Cluster:
         """Writes a scenario that replays the session."""
         _write_atomically(Path(file), self._control("save"))
 
-    def get(self, path: str) -> Any:
-        """Reads from the Docker Engine API: `get("/tasks")`."""
-        return json.loads(self._request("GET", path))
+    def get(self, path: str, *, on: str | None = None) -> Any:
+        """Reads from the Docker Engine API of the first manager or of another host: `get("/tasks", on="manager-2")`.
+
+        It is an error if that host is down, or if the response is a stream that does not end.
+        """
+        return json.loads(self._request("GET", path, on=on))
 
     def close(self) -> None:
         """Stops the simulator."""
@@ -201,12 +206,19 @@ class Cluster:
     def _control(self, line: str, input: str | None = None) -> str:
         return self._request("POST", "/simulator", line if input is None else f"{line}\n{input}")
 
-    def _request(self, method: str, path: str, body: str | None = None) -> str:
-        connection = _UnixConnection(self.docker_host.removeprefix("unix://"))
+    def _request(self, method: str, path: str, body: str | None = None, *, on: str | None = None) -> str:
+        first = Path(self.docker_host.removeprefix("unix://"))
+        address = first if on is None else first.parent / f"{on}.sock"
+        if on is not None and address not in first.parent.iterdir():
+            raise SwarmSimError(f"the cluster has no host {on}")
+        # The simulator's own routes may simulate for long. A read of the engine takes no time, or never ends.
+        connection = _UnixConnection(str(address), None if path.startswith("/simulator") else _READ_SECONDS)
         try:
-            connection.request(method, path, body=None if body is None else body.encode())
+            connection.request(method, path, None if body is None else body.encode(), {"Prefer": "wait=0"})
             response = connection.getresponse()
             text = response.read().decode()
+        except TimeoutError:
+            raise SwarmSimError(f"the response to {path} has not ended within {_READ_SECONDS} s") from None
         finally:
             connection.close()
         if response.status >= 400:

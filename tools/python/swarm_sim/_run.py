@@ -5,6 +5,7 @@ from __future__ import annotations
 import html
 import json
 import tempfile
+from collections.abc import Mapping
 from dataclasses import asdict, dataclass, field
 from pathlib import Path
 from typing import Any, Literal
@@ -64,14 +65,26 @@ def option_flags(groups: tuple[Options, ...]) -> list[str]:
     return [f"--{name}={value}" for group in groups for name, value in asdict(group).items() if value is not None]
 
 
-def run(scenario: Source, *options: Options, seed: int | None = None, **parameters: object) -> Run:
+def run(
+    scenario: Source,
+    *options: Options,
+    seed: int | None = None,
+    controllers: Mapping[str, str] | object = None,
+    **parameters: object,
+) -> Run:
     """Runs a scenario: a file, a name in the library, YAML text with a line break, or a dictionary.
 
-    Keywords other than `seed` set its parameters: `run("enough-managers", Options(until="90s"), managers=5)`.
+    `controllers` has the shell command of each controller that it declares: `{"rotate": "sh rotate.sh"}`.
+    Other keywords set its parameters: `run("enough-managers", Options(until="90s"), managers=5)`.
     """
+    commands = controllers if isinstance(controllers, Mapping) else {}
+    if controllers is not None and not isinstance(controllers, Mapping):
+        # A scenario may have a parameter of that name.
+        parameters["controllers"] = controllers
     file, text = source(scenario)
     arguments = [file, *set_flags(parameters), *([] if seed is None else ["--seed", str(seed)])]
     arguments += option_flags(options)
+    arguments += [f"--controller={name}={command}" for name, command in commands.items()]
     with tempfile.TemporaryDirectory() as folder:
         report, result = Path(folder) / "report", Path(folder) / "run.json"
         try:

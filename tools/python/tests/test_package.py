@@ -131,6 +131,25 @@ def test_a_seed_decides_the_course_of_a_cluster() -> None:
         Cluster(scenario="worker-failure", seed=7)
 
 
+def test_a_read_of_a_dead_host_is_an_error() -> None:
+    with Cluster(managers=3, workers=2) as swarm:
+        swarm.crash("manager-1")
+        swarm.run("60s")
+        assert len(swarm.get("/nodes", on="manager-2")) == 5
+        with pytest.raises(SwarmSimError, match="its host is down"):
+            swarm.get("/nodes")
+        with pytest.raises(SwarmSimError, match="no host manager-9"):
+            swarm.get("/nodes", on="manager-9")
+
+
+def test_a_run_takes_controllers() -> None:
+    scenario = SCENARIO + "controllers: [{ name: own, on: manager-1, every: 15s }]\n"
+    data = run(scenario, controllers={"own": "docker node ls"}).data
+    assert [request["command"] for request in data["controllers"][0]["ticks"][0]["requests"]] == ["node ls", "info"]
+    with pytest.raises(SwarmSimError, match="own has no command"):
+        run(scenario)
+
+
 def test_a_run_takes_text_and_options() -> None:
     assert run(SCENARIO).data["ended_ns"] == 20e9
     data = run(SCENARIO, Options(until="5s", also="kubernetes")).data

@@ -109,4 +109,11 @@ def test_the_schema_refuses_every_example_of_a_wrong_key_or_type(schema: dict[st
     assert len(files) > 10
     accepted = {file.stem for file in files if not problems(schema, load(file.read_text(encoding="utf-8")))}
     # The schema knows keys and types, but neither the length of a list nor which key needs another one.
-    assert accepted == {"closed-ports", "cut-of-one-side", "empty-interval", "fault-keys", "traffic-keys"}
+    assert accepted == {
+        "closed-ports",
+        "controllers",
+        "cut-of-one-side",
+        "empty-interval",
+        "fault-keys",
+        "traffic-keys",
+    }

@@ -8,6 +8,7 @@ use crate::analysis::run::is_long_run;
 use crate::analysis::sites::availability::SiteMeter;
 use crate::analysis::untested::{Untested, UntestedKind};
 use crate::analysis::verdict_notes::VerdictNotes;
+use crate::formats::controllers::{CONTROLLER_LINES_MAX, controllers_text};
 use crate::formats::document::report::{Part, Section, Topic, sections_text};
 use crate::formats::placement::placement_text;
 use crate::formats::shell::transcript;
@@ -74,13 +75,14 @@ pub fn short_report(answer: &RunAnswer<'_>, form: &ShortForm, style: ReportStyle
     text
 }
 
-/// What the user has asked to see: a script's transcript, what reading commands print, a placement, and Raft.
+/// What the user has asked to see: a script's transcript, what reading commands print, the requests of controllers, a placement, and Raft.
 fn requested(answer: &RunAnswer<'_>, style: ReportStyle) -> Text {
     let (run, locale) = (answer.run, style.locale);
     let mut text = transcript(run, style);
     for command in answer.readings() {
         reading(&command, answer, locale, &mut text);
     }
+    text.append(controllers_text(&VerdictNotes::of(run.recording).controllers, CONTROLLER_LINES_MAX, locale));
     if let Some(placement) = &run.placement {
         text.section(&say!(locale, "report-placement", task = placement.task));
         text.append(placement_text(placement, run, style));

@@ -128,6 +128,9 @@ impl FinalState<'_> {
         let name = self.objects.task_name(tasks[0].id);
         let state = service.update_status.as_ref().map(|status| status.state);
         let why = match state {
+            _ if matches!(service.spec.mode, ServiceMode::ReplicatedJob { .. } | ServiceMode::GlobalJob) => {
+                say!(self.locale, "why-job-doubled")
+            }
             _ if self.view.update_waits(service.id).is_some() => say!(self.locale, "why-old-not-removed"),
             Some(UpdateState::Paused | UpdateState::RollbackPaused) => {
                 say!(self.locale, "why-paused-removes-nothing")

@@ -5,14 +5,15 @@ use std::fmt;
 use serde_json::{Value, json};
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::details::ErrorKind;
-use sim_core::model::setup::{ClientCommand, Stimulus};
-use sim_core::model::{CommandId, Fact};
+use sim_core::model::setup::{ClientCommand, Stimulus, TimelineEntry};
+use sim_core::model::{CommandId, Fact, Setup};
 use stacks::Client;
 
 use super::closure::Closure;
 use super::{Cluster, CommandFailure, Watcher, millis};
 use crate::docker::{self, ParsedCommand, PastedText};
 use crate::edit::yaml;
+use crate::resolve::selected;
 
 /// The name under which a wrong command fails the test.
 pub(super) const ARE_VALID: &str = "the commands of controllers are valid";
@@ -21,21 +22,25 @@ pub(super) const ARE_VALID: &str = "the commands of controllers are valid";
 const ID_PREFIX: &str = "controller-";
 
 #[derive(Clone)]
-pub(super) struct Controller {
+pub(super) struct ClosureController {
     every: SimDuration,
     /// The number of whole intervals that had passed when it last ran; 0 before its first run.
     intervals_done: u64,
     decide: Closure<Vec<String>>,
 }
 
-impl Controller {
+impl ClosureController {
     pub(super) fn new<L: IntoIterator<Item: Into<String>>>(
         every: SimDuration,
         mut decide: impl FnMut(&Cluster) -> L + Clone + Send + Sync + 'static,
     ) -> Self {
         assert!(every >= millis(1), "a controller needs an interval of at least 1 ms, not {every}");
         let decide = Closure::new(move |cluster| decide(cluster).into_iter().map(Into::into).collect());
-        Controller { every, intervals_done: 0, decide }
+        ClosureController { every, intervals_done: 0, decide }
+    }
+
+    pub(super) fn every(&self) -> SimDuration {
+        self.every
     }
 
     fn due(&self) -> SimTime {
@@ -43,7 +48,7 @@ impl Controller {
     }
 }
 
-impl fmt::Debug for Controller {
+impl fmt::Debug for ClosureController {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_tuple("Controller").field(&self.every).finish()
     }
@@ -76,7 +81,7 @@ impl SentCommands {
 /// The controllers of a cluster.
 #[derive(Clone, Default)]
 pub(super) struct Controllers {
-    pub(super) list: Vec<Controller>,
+    pub(super) list: Vec<ClosureController>,
     pub(super) sent: Vec<SentCommands>,
     /// All commands of controllers, also those that a scenario replays.
     commands: SortedSet<CommandId>,
@@ -89,7 +94,12 @@ pub(super) struct Controllers {
 impl Controllers {
     /// The next time at which any controller runs.
     fn due(&self) -> Option<SimTime> {
-        self.list.iter().map(Controller::due).min().map(|due| due.max(self.earliest))
+        self.list.iter().map(ClosureController::due).min().map(|due| due.max(self.earliest))
+    }
+
+    /// Counts a command of a process among those of controllers.
+    pub(super) fn adopt(&mut self, command: CommandId) {
+        self.commands.insert(command);
     }
 
     pub(super) fn has_sent(&self, stimulus: &Stimulus) -> bool {
@@ -101,11 +111,33 @@ impl Controllers {
     }
 }
 
+/// The timeline without the entries with an id like `controller-1`, which replay what controllers have sent in an earlier run.
+pub(crate) fn without_replayed_commands(
+    setup: &Setup,
+    ids: &BTreeMap<String, Vec<CommandId>>,
+) -> Vec<TimelineEntry> {
+    let replayed = ids.iter().filter(|(id, _)| id.starts_with(ID_PREFIX));
+    let replayed: SortedSet<CommandId> = replayed.flat_map(|(_, commands)| commands).copied().collect();
+    let is_kept = |index: &usize| match &setup.timeline[*index].stimulus {
+        Stimulus::Commands { commands, .. } => commands.iter().all(|command| !replayed.contains(&command.id)),
+        Stimulus::Fault(_) | Stimulus::Healing { .. } | Stimulus::Traffic(_) | Stimulus::Note(_) => true,
+    };
+    selected(&setup.timeline, &(0..setup.timeline.len()).filter(is_kept).collect::<Vec<_>>())
+}
+
 impl Cluster {
     /// Treats the commands of entries with an id like `controller-1`, which replay an earlier run, as sent by controllers.
-    pub(crate) fn adopt_replayed_commands(&mut self, ids: &BTreeMap<String, Vec<CommandId>>) {
+    pub(crate) fn adopt_replayed_commands(
+        &mut self,
+        ids: &BTreeMap<String, Vec<CommandId>>,
+        are_dropped: bool,
+    ) {
         let replayed = ids.iter().filter(|(id, _)| id.starts_with(ID_PREFIX));
         self.controllers.commands.extend(replayed.flat_map(|(_, commands)| commands).copied());
+        if are_dropped {
+            // Their ids stay taken.
+            self.commands += u32::try_from(self.controllers.commands.len()).expect("commands have such ids");
+        }
     }
 
     /// For each controller, whether the facts have a successful answer to one of its commands.
@@ -130,13 +162,16 @@ impl Cluster {
     /// The next time at which a controller runs or the claims begin, whether or not anything else happens then.
     pub(super) fn next_control_time(&self) -> Option<SimTime> {
         let begin = Some(self.invariants.begin).filter(|begin| *begin > self.now());
-        self.controllers.due().into_iter().chain(begin).min()
+        self.controllers.due().into_iter().chain(begin).chain(self.processes.due).min()
     }
 
     /// Runs the controllers that are due before `end`, and lets time pass up to each of their runs.
     pub(super) fn control_before(&mut self, end: SimTime, watcher: &mut dyn Watcher) {
         while let Some(due) = self.next_control_time().filter(|due| *due < end) {
             self.advance(due, watcher);
+            if self.processes.due == Some(due) {
+                self.run_processes(watcher);
+            }
             if self.controllers.due() != Some(due) {
                 continue;
             }
@@ -179,7 +214,7 @@ impl Cluster {
         }
     }
 
-    fn prepare(&mut self, line: &str) -> Result<ClientCommand, CommandFailure> {
+    pub(super) fn prepare(&mut self, line: &str) -> Result<ClientCommand, CommandFailure> {
         docker::check_shell(line)?;
         let ParsedCommand { command, extended, .. } =
             self.parse_with(line, None, &Client::without_files(), docker::parse_extended)?;

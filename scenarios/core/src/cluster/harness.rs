@@ -2,7 +2,7 @@
 use std::fmt;
 use std::sync::Arc;
 
-use reports::internal::Untested;
+use reports::internal::{ControllerDefect, Untested};
 use serde_json::Value;
 use sim_core::Simulation;
 use sim_core::internal::measure::SeriesOptions;
@@ -11,10 +11,10 @@ use sim_core::model::Setup;
 use sim_core::policy::SharedPolicy;
 use sim_core::record::Keep;
 
-use super::controller::{ARE_VALID, Controller, SentCommands};
+use super::controller::{ARE_VALID, ClosureController, SentCommands};
 use super::deadline::Deadline;
 use super::invariant::{ClaimKind, Invariant};
-use super::{Claim, Cluster, InvariantFailure, QueryError};
+use super::{Claim, Cluster, Controller, InvariantFailure, QueryError};
 use crate::scenario::{Judgement, Verdict};
 
 /// The name of generated scenarios. They differ in their number of services, so a test may ask for one that some lack.
@@ -27,7 +27,8 @@ pub const GENERATED: &str = "generated-case";
 pub struct Harness {
     policy: Option<SharedPolicy>,
     invariants: Vec<Invariant>,
-    controllers: Vec<Controller>,
+    controllers: Vec<ClosureController>,
+    pub(super) processes: Vec<Controller>,
     begin: SimTime,
     is_checked: bool,
     is_explained: bool,
@@ -69,6 +70,8 @@ pub enum RunFailure {
     NothingToCheck(String),
     /// A strict search has found no failure, but has not tested these things.
     NotTested(Vec<Untested>),
+    /// A controller that is a [process](Harness::process) could not be tested, for this reason.
+    Controller(String),
 }
 
 impl Harness {
@@ -161,7 +164,11 @@ impl Harness {
     /// A client on a manager runs them in order. Each run gets a fresh clone of the closure, which may keep state.
     ///
     /// Docker may refuse a command, as it does without a quorum. One that is not understood, or for which docker answers that it
-    /// does not find a name, fails the run, unless a service or node was removed.
+    /// does not find a name, fails the run, unless a service or node was removed. The entries `controller-N`, with which a
+    /// counterexample replays earlier commands, are left out.
+    ///
+    /// Such a controller never dies, sees the whole cluster at once, and learns of no error. So it cannot show a crash between two
+    /// steps, a failed read, a lost answer or a lost update. [`Harness::process`] can.
     ///
     /// # Panics
     /// If the interval is shorter than 1 ms.
@@ -171,7 +178,7 @@ impl Harness {
         every: SimDuration,
         decide: impl FnMut(&Cluster) -> L + Clone + Send + Sync + 'static,
     ) -> Self {
-        self.controllers.push(Controller::new(every, decide));
+        self.controllers.push(ClosureController::new(every, decide));
         self
     }
 
@@ -185,7 +192,8 @@ impl Harness {
     #[doc(hidden)]
     #[must_use]
     pub fn checks_anything(&self) -> bool {
-        let has_own_code = self.policy.is_some() || !self.controllers.is_empty();
+        let has_own_code =
+            self.policy.is_some() || !self.controllers.is_empty() || !self.processes.is_empty();
         !self.invariants.is_empty() || self.is_checked || self.runs_twice && has_own_code
     }
 
@@ -194,6 +202,19 @@ impl Harness {
     #[must_use]
     pub fn has_policy(&self) -> bool {
         self.policy.is_some()
+    }
+
+    /// The intervals of the functions that [`Harness::controller`] has added.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn controller_intervals(&self) -> Vec<SimDuration> {
+        self.controllers.iter().map(ClosureController::every).collect()
+    }
+
+    /// True if it checks a claim of this name.
+    pub(super) fn has_claim(&self, name: &str) -> bool {
+        self.invariants.iter().any(|claim| claim.name() == name)
+            || name == ARE_VALID && !self.controllers.is_empty()
     }
 
     /// When its claims begin.
@@ -287,8 +308,10 @@ impl Trial {
             let judgements = run(cluster);
             cluster.check_names();
             // Claims that must hold eventually may need time beyond the end. A fork leaves the cluster at the end.
-            let mut later = cluster.fork();
+            let mut later = cluster.fork_with_processes();
             later.await_deadlines();
+            later.end_processes();
+            cluster.processes = later.processes;
             sent = later.controllers.sent;
             judgements
         });
@@ -305,7 +328,11 @@ impl Trial {
         let ends_before = |what| {
             Some(RunFailure::NothingToCheck(format!("the run ends at {}, before {what}", cluster.now())))
         };
+        let defect = cluster.controller_logs().iter().find_map(|log| log.defect.as_ref());
         let failure = match (unknown.into_iter().next(), judgements) {
+            _ if let Some(ControllerDefect { problem, help }) = defect => {
+                Some(RunFailure::Controller(format!("{problem}\nhelp: {help}")))
+            }
             (Some((_, error)), _) => Some(RunFailure::UnknownName(error)),
             (None, Err(mut broken)) => {
                 if broken.invariant == ARE_VALID {
@@ -327,6 +354,12 @@ impl Trial {
         let reached = cluster.invariants.reached().collect();
         let entries = sent.iter().map(SentCommands::entry).collect();
         Trial { cluster, failure, reached, absent, entries }
+    }
+
+    /// A run that has not begun, because of a mistake in the test.
+    pub(crate) fn refused(cluster: Cluster, failure: RunFailure) -> Self {
+        let (reached, absent, entries) = Default::default();
+        Trial { cluster, failure: Some(failure), reached, absent, entries }
     }
 
     /// The time from which another run of the same scenario differs. `None` if their traces are equal.
@@ -360,6 +393,7 @@ impl fmt::Display for RunFailure {
                  order of a `HashMap`, a clock, or state that outlasts a run"
             ),
             RunFailure::Panic(message) => write!(f, "the test has panicked: {message}"),
+            RunFailure::Controller(problem) => f.write_str(problem),
             RunFailure::NothingToCheck(reason) => write!(f, "nothing is checked: {reason}"),
             RunFailure::NotTested(entries) => {
                 writeln!(f, "no case has failed, but a strict check must leave nothing untested")?;

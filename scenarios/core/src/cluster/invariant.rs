@@ -109,6 +109,10 @@ impl Invariant {
         }
     }
 
+    pub(super) fn name(&self) -> &str {
+        &self.name
+    }
+
     /// Evaluates the claim after an event, whose facts have the indices `facts`. Returns the violation if it has failed.
     fn evaluate(&mut self, cluster: &Cluster, facts: Range<usize>) -> Option<Violation> {
         let now = cluster.now();

@@ -26,15 +26,17 @@ tables! {
         site: Option<YamlText>,
         /// Subject: the newest task of a replica, such as `web.2` or `agent.w1`.
         task: Option<YamlText>,
-        /// Subject: a node. With `task`: the host, or one of the hosts, on which the task is.
+        /// Subject: a node. With `task`: the host, or one of the hosts, on which the task is. With `containers`: the hosts on which they count.
         node: Option<NameList>,
+        /// Subject: the standalone containers with this label, such as `app=web`.
+        containers: Option<YamlText>,
         /// Subject: the command with this `id`.
         command: Option<YamlText>,
         /// Subject: the cluster, with its conditions.
         cluster: Option<Spanned<ClusterStateFile>>,
         /// Service or node: the number of tasks that the managers list as running.
         running: Option<NumberOrBounds>,
-        /// Service or node: the number of containers that really run, whatever the managers know.
+        /// Service, node or containers: the number of containers that really run, whatever the managers know.
         alive: Option<NumberOrBounds>,
         /// Service: the column of `docker service ls`, such as `6/6`.
         replicas: Option<YamlText>,

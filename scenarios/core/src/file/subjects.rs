@@ -13,13 +13,14 @@ pub(super) const ACTIONS: Subjects = &[
     ("fault", &["at", "every", "allow_no_effect"]),
     ("traffic", &["at", "allow_no_effect"]),
     ("note", ENTRY_TIMES),
+    ("interrupt", &["at", "every", "allow_no_effect"]),
 ];
 
 /// The keys that say when an expectation is checked.
 pub(super) const EXPECTATION_TIMES: &[&str] =
     &["at", "by", "between", "always", "never", "sometimes", "over"];
 
-/// The subjects of expectations with their conditions. `task` comes before `node`, which is also one of its conditions.
+/// The subjects of expectations with their conditions. `task` and `containers` come before `node`, which is also one of their conditions.
 pub(super) const CONDITIONS: Subjects = &[
     (
         "service",
@@ -38,6 +39,7 @@ pub(super) const CONDITIONS: Subjects = &[
     ),
     ("site", &["availability", "downtime"]),
     ("task", &["state", "desired", "node", "error"]),
+    ("containers", &["alive", "node"]),
     ("node", &["running", "alive", "status", "availability", "manager"]),
     ("cluster", &["leader", "ready"]),
     ("command", &["succeeds", "fails", "prints", "waits"]),

@@ -1,10 +1,10 @@
 //! The key `timeline` of a scenario file: commands, faults and traffic.
 use super::shapes::tables;
-use super::{DurationOrSpread, NameList, RatesFile, TextOrList, TextOrTable, YamlText};
+use super::{DurationOrSpread, InterruptFile, NameList, RatesFile, TextOrList, TextOrTable, YamlText};
 use crate::yaml::Spanned;
 
 tables! {
-    /// An entry of the timeline: exactly one of docker, script, fault, traffic and note.
+    /// An entry of the timeline: exactly one of docker, script, fault, interrupt, traffic and note.
     struct EntryFile like "{ at: 10s, docker: \"service scale web=5\" }" {
         /// The time since the start of the run, such as `30s`.
         at: YamlText,
@@ -30,6 +30,8 @@ tables! {
         allow_no_effect: Option<YamlText>,
         /// A fault or a repair.
         fault: Option<Spanned<FaultFile>>,
+        /// A fault at one request of a controller.
+        interrupt: Option<Spanned<InterruptFile>>,
         /// Clients begin to send requests.
         traffic: Option<Spanned<TrafficFile>>,
         /// A remark for the story.

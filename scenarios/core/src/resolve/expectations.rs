@@ -14,12 +14,14 @@ use reports::internal::Site;
 pub(super) use words::task_name;
 
 use super::cluster::ResolvedCluster;
-use super::names::PlaceNames;
+use super::names::{self, PlaceNames};
 use super::reader::{HERE, Read, Reader, number, word};
 use super::timeline::ResolvedTimeline;
 use crate::Expectation;
 use crate::error::{Location, Problem};
-use crate::expect::{Bounds, DataCondition, ExpectationSubject, ExtendedCondition, Objective, When};
+use crate::expect::{
+    Bounds, ContainerCount, DataCondition, ExpectationSubject, ExtendedCondition, Objective, When,
+};
 use crate::file::{self, ExpectationFile, NumberOrBounds, TextOrTable};
 use crate::yaml::Spanned;
 
@@ -57,7 +59,7 @@ impl ExpectationReader<'_, '_> {
         let errors = self.reader.errors.len();
         let when = self.when();
         let subject = self.subject(when);
-        let alive = self.bounds("alive", &self.file.alive).map(ExtendedCondition::Alive);
+        let alive = self.alive();
         let late = self.late().map(ExtendedCondition::Late);
         let objectives = self.take_objectives(when);
         let conditions = DataCondition::ALL.map(|condition| (condition.word(), condition));
@@ -71,6 +73,22 @@ impl ExpectationReader<'_, '_> {
         Some(Expectation { when: when?, subject: subject?, because, at })
     }
 
+    /// The condition `alive`, which counts standalone containers if they are the subject.
+    fn alive(&mut self) -> Option<ExtendedCondition> {
+        let alive = self.bounds("alive", &self.file.alive)?;
+        let Some(label) = &self.file.containers else { return Some(ExtendedCondition::Alive(alive)) };
+        let label =
+            self.reader.given(label, "containers", |reader, text, at| match text.split('=').next() {
+                Some("") => {
+                    reader.invalid(text, at, "label", "write `NAME` or `NAME=VALUE`, such as `app=web`")
+                }
+                _ => Some(text.to_owned()),
+            })?;
+        let nodes = self.file.node.iter().flat_map(|nodes| nodes.texts());
+        let hosts = self.reader.each(nodes, "node", names::host(self.names));
+        Some(ExtendedCondition::Containers(ContainerCount { label, hosts, alive }))
+    }
+
     fn fail<T>(&mut self, problem: Problem, help: &str) -> Option<T> {
         self.reader.reject(&self.at, problem, help)
     }
@@ -80,12 +98,13 @@ impl ExpectationReader<'_, '_> {
         let subjects = [
             ("service", file.service.is_some()),
             ("site", file.site.is_some()),
-            // With a task, `node` is a condition.
-            ("node", file.node.is_some() && file.task.is_none()),
+            // With a task or containers, `node` is a condition.
+            ("node", file.node.is_some() && file.task.is_none() && file.containers.is_none()),
             ("task", file.task.is_some()),
             ("cluster", file.cluster.is_some()),
             ("command", file.command.is_some()),
             ("traffic", file.traffic.is_some()),
+            ("containers", file.containers.is_some()),
         ];
         let subject =
             self.reader.exactly_one(&subjects, &self.at, "an expectation needs exactly one subject")?;
@@ -97,6 +116,10 @@ impl ExpectationReader<'_, '_> {
             "node" => self.node(),
             "cluster" => self.cluster(),
             "traffic" => self.traffic(when),
+            "containers" if file.alive.is_none() => {
+                self.fail(Problem::MissingKey("alive"), "say how many run, such as `alive: 2`")
+            }
+            "containers" => Some(ExpectationSubject::Cluster { conditions: Vec::new() }),
             _ => self.command(),
         }
     }

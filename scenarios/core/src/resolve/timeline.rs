@@ -15,12 +15,14 @@ use stacks::Client;
 
 use super::addresses::Addresses;
 use super::cluster::ResolvedCluster;
+use super::controllers;
 use super::faults::{self, FaultFile, ResolvedFaults};
 use super::names::{self, PlaceNames};
 use super::reader::{HERE, Reader, position};
 use super::scripts::ScriptEntry;
 use super::server::Calls;
 use super::traffic::{self, TrafficTarget};
+use crate::controllers::DeclaredController;
 use crate::declared::{DeclaredFault, DeclaredTraffic};
 use crate::docker::ReplicaCount;
 use crate::error::{Location, NameKind, Problem};
@@ -45,6 +47,8 @@ pub(super) struct ResolvedTimeline {
     /// The time and place of each entry.
     pub(super) times: Vec<(SimTime, Location)>,
     pub(super) scripts: Vec<ScriptEntry>,
+    /// The controllers, with their interrupts.
+    pub(super) controllers: Vec<DeclaredController>,
     /// The end of the last fault and the last traffic.
     pub(super) last: SimTime,
     /// The faults that are not among the entries yet, because they depend on the seed.
@@ -148,6 +152,7 @@ pub(super) fn resolve(
         expects_effect: true,
         stack_files: stack_files::StackFiles::default(),
     };
+    timeline.resolved.controllers = controllers::resolve(reader, &file.controllers, &cluster.names);
     let at_start = existing.at_start.services.iter().map(|service| &service.create);
     at_start.chain(existing.of_scripts).for_each(|create| timeline.add_service(create));
     let mut timed = Vec::new();
@@ -256,6 +261,7 @@ impl Timeline<'_> {
             allow_mistakes,
             allow_no_effect,
             fault,
+            interrupt,
             traffic,
             note,
         } = &entry.value;
@@ -266,6 +272,7 @@ impl Timeline<'_> {
             ("fault", fault.is_some()),
             ("traffic", traffic.is_some()),
             ("note", note.is_some()),
+            ("interrupt", interrupt.is_some()),
         ];
         let help = "every entry does exactly one thing: write one entry per action";
         if reader.exactly_one(&actions, &place, help).is_none() {
@@ -305,6 +312,10 @@ impl Timeline<'_> {
         }
         if let Some(fault) = fault {
             reader.within("fault", |reader| self.add_faults(reader, time, fault));
+        }
+        if let Some(file) = interrupt {
+            let (all, when) = (&mut self.resolved.controllers, (time, self.expects_effect));
+            reader.within("interrupt", |reader| controllers::add_interrupt(reader, all, when, file));
         }
         if let Some(traffic) = traffic {
             reader.within("traffic", |reader| self.add_traffic(reader, time, traffic));

@@ -131,6 +131,7 @@ fn observe_subject(expectation: &Expectation, context: &ConditionContext<'_>) ->
                     .without_evidence(reason)
             }
             ExtendedCondition::Alive(bounds) => Check::count(*bounds, LIVE_TASKS, count),
+            ExtendedCondition::Containers(count) => super::containers::check(count, context.view),
             ExtendedCondition::Late(bounds) => Check::count(*bounds, "count-late", count),
             ExtendedCondition::Objective(objective) => objectives::check(objective, expectation, context),
         })
@@ -167,9 +168,9 @@ fn observe_subject(expectation: &Expectation, context: &ConditionContext<'_>) ->
             None => Observation::missing(words!("seen-no-task"), words!("untested-fix-task")),
             Some(task) => combine(conditions.iter().map(|condition| check_task(condition, &task, context))),
         },
-        ExpectationSubject::Cluster { conditions } => {
-            combine(conditions.iter().map(|condition| check_cluster(condition, context)))
-        }
+        ExpectationSubject::Cluster { conditions } => combine(
+            conditions.iter().map(|condition| check_cluster(condition, context)).chain(check_extended(0)),
+        ),
         ExpectationSubject::Command { commands, outcome, .. } => {
             let mut observation = observe_commands(commands, outcome, context);
             if !commands.iter().any(|command| context.begun.commands.contains(command)) {

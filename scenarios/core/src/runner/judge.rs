@@ -1,7 +1,7 @@
 //! Keeps all expectations of a run, and updates each when something that it concerns changes.
 use std::sync::Arc;
 
-use reports::internal::{Untested, UntestedKind, time_as_written};
+use reports::internal::{ControllerLog, Untested, UntestedKind, time_as_written};
 use reports::locale::Locale;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::details::ErrorKind;
@@ -17,7 +17,7 @@ use super::tracker::{Tracker, is_checked_once};
 use crate::declared::{Gap, Reason};
 use crate::expect::named_times;
 use crate::scenario::{Judgement, Verdict};
-use crate::untested::Usage;
+use crate::untested::{self, Usage};
 use crate::words::{Words, words};
 use crate::{ExpectationSubject, Scenario};
 
@@ -137,6 +137,7 @@ impl Judge {
             let tracker = &mut self.trackers[*index];
             if tracker.is_new()
                 || tracker.needs_every_instant()
+                || tracker.expectation().counted_containers().is_some()
                 || changes.concern(tracker.subject(), objects)
                 // Faults and commands can destroy data without changing a task.
                 || changes.answers && !tracker.expectation().extended_conditions().is_empty()
@@ -185,8 +186,8 @@ impl Judge {
     pub(super) fn finish(
         self,
         scenario: &Scenario,
-        recorder: &Recorder,
-        simulation: &Simulation,
+        (recorder, simulation): (&Recorder, &Simulation),
+        controllers: &[ControllerLog],
         locale: Locale,
     ) -> (Vec<Judgement>, Vec<Untested>) {
         let (objects, until) = (recorder.objects(), scenario.setup.until);
@@ -206,6 +207,7 @@ impl Judge {
             judgements.push(Judgement { at, expected, seen: seen.say(locale), because, verdict });
         }
         gaps.extend(not_reached(&judgements, until));
+        gaps.extend(untested::controllers::gaps(&scenario.setup, controllers));
         let untested = self.usage.map(|usage| usage.list(gaps, scenario, simulation, objects, locale));
         (judgements, untested.unwrap_or_default())
     }

@@ -10,16 +10,17 @@ use super::progress::RunState;
 use super::{NoRunObserver, RunObserver, RunOptions, RunOutcome};
 use crate::Scenario;
 use crate::cluster::{Harness, Trial};
+use crate::controllers::has_controllers;
 use crate::fault_plan::takes_scripts;
 
 /// An unfinished run of a scenario, with the state of its expectations.
 pub struct PausedRun(RunState<'static>);
 
 /// True if an entry that is added during a run acts as it would in the file. Scripts and faults of the `leader` are worked out
-/// beforehand from the whole timeline, failures are drawn for each seed, and fast-forward needs to know the next entry.
+/// beforehand from the whole timeline, failures are drawn for each seed, and fast-forward needs to know the next entry. The process of a controller cannot be forked.
 #[must_use]
 pub fn can_fork(setup: &Setup) -> bool {
-    takes_scripts(setup) && setup.extensions().shell.is_none()
+    takes_scripts(setup) && setup.extensions().shell.is_none() && !has_controllers(setup)
 }
 
 impl PausedRun {

@@ -6,7 +6,7 @@ use reports::internal::VerdictNotes;
 use reports::locale::Locale;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::{ExtendedRecord, FactRecord, Setup};
-use sim_core::record::Recorder;
+use sim_core::record::{Keep, Recorder};
 use sim_core::{Simulation, View};
 
 use super::condition::objectives;
@@ -14,6 +14,7 @@ use super::judge::Judge;
 use super::{ALL_FACTS_MAX, NoRunObserver, RunObserver, RunOptions, RunOutcome};
 use crate::Scenario;
 use crate::cluster::{Cluster, Trial, Watcher};
+use crate::controllers::has_controllers;
 use crate::expect::named_times;
 
 /// Number of slices of a run. Observers learn after each how far the run is.
@@ -157,7 +158,9 @@ pub(super) struct RunState<'a> {
 
 impl<'a> RunState<'a> {
     pub(super) fn new(scenario: &'a Scenario, setup: Arc<Setup>, seed: u64, options: RunOptions) -> Self {
-        RunState::on(Cluster::new(setup, seed, options.keep), scenario, options)
+        // A controller finds the answers to its commands among the facts.
+        let keep = if has_controllers(&setup) { Keep::Facts } else { options.keep };
+        RunState::on(Cluster::new(setup, seed, keep), scenario, options)
     }
 
     /// Prepares a run of the scenario on a cluster that has not started.
@@ -177,6 +180,7 @@ impl<'a> RunState<'a> {
         if judge.asks_for_clients() {
             recorder.follow_clients(simulation);
         }
+        cluster.start_processes();
         let hashed = hashed_times(scenario, options.hash_every_second);
         let stops = stops(scenario, &hashed, judge.asks_for_clients());
         RunState {
@@ -249,26 +253,35 @@ impl<'a> RunState<'a> {
         let RunState { scenario, cluster, judge, stops, hashed, state_hashes } = self;
         let name = scenario.name.clone();
         Trial::of(cluster, &name, |cluster| {
-            let mut state =
-                RunState { scenario, cluster: cluster.clone(), judge, stops, hashed, state_hashes };
+            let mut state = RunState {
+                scenario,
+                cluster: cluster.fork_with_processes(),
+                judge,
+                stops,
+                hashed,
+                state_hashes,
+            };
             state.run_to_end(observer);
             *cluster = state.cluster;
+            let logs = cluster.controller_logs().to_vec();
             let (simulation, recorder) = cluster.parts_mut();
             let (judgements, untested) =
-                state.judge.finish(&state.scenario, recorder, simulation, Locale::ENGLISH);
+                state.judge.finish(&state.scenario, (recorder, simulation), &logs, Locale::ENGLISH);
             cluster.untested = untested;
             judgements
         })
     }
 
     pub(super) fn finish(self, locale: Locale) -> RunOutcome {
-        let RunState { scenario, cluster, judge, state_hashes, .. } = self;
+        let RunState { scenario, mut cluster, judge, state_hashes, .. } = self;
+        cluster.end_processes();
+        let controllers = cluster.controller_logs().to_vec();
         let (mut simulation, recorder) = cluster.into_parts();
         let command_errors = judge.command_errors(&scenario, simulation.view());
-        let (judgements, untested) = judge.finish(&scenario, &recorder, &simulation, locale);
+        let (judgements, untested) = judge.finish(&scenario, (&recorder, &simulation), &controllers, locale);
         let mut recording = recorder.finish(&simulation);
         recording.check_obstacles(&mut simulation);
-        VerdictNotes { untested, ..VerdictNotes::default() }.store_in(&mut recording);
+        VerdictNotes { untested, controllers, ..VerdictNotes::default() }.store_in(&mut recording);
         RunOutcome { recording, judgements, state_hashes, simulation, command_errors }
     }
 }

@@ -154,7 +154,7 @@ fn of_extended(condition: &ExtendedCondition, counts: &Counts) -> Option<Target>
             let ended = counts.sent - counts.under_way();
             Some(Target::Losses { kinds, room: part(ended, budget).saturating_sub(lost) })
         }
-        ExtendedCondition::Alive(_) | ExtendedCondition::Data(_) => None,
+        ExtendedCondition::Alive(_) | ExtendedCondition::Data(_) | ExtendedCondition::Containers(_) => None,
     }
 }
 

@@ -11,17 +11,27 @@ use crate::expect::latency_key;
 use crate::expect::objective::ANY_SHARE;
 use crate::words::{Words, words};
 use crate::{
-    Bounds, ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, ExtendedCondition,
-    ManagerCondition, NodeCondition, Objective, Replica, ServiceCondition, TaskCondition, TrafficCondition,
-    When,
+    Bounds, ClusterCondition, CommandOutcome, ContainerCount, Expectation, ExpectationSubject,
+    ExtendedCondition, ManagerCondition, NodeCondition, Objective, Replica, ServiceCondition, TaskCondition,
+    TrafficCondition, When,
 };
 
 /// `at 29s, service web: running 6`
 pub(super) fn expectation(expectation: &Expectation, names: &Names) -> Words {
     let (subject, mut conditions) = subject(&expectation.subject, names);
     let subject = expectation.site().map_or(subject, |name| words!("expect-site", name));
+    let subject = match expectation.counted_containers() {
+        Some(ContainerCount { label, hosts, .. }) if hosts.is_empty() => {
+            words!("expect-containers", label = &**label)
+        }
+        Some(ContainerCount { label, hosts, .. }) => {
+            words!("expect-containers.on", label = &**label, host = any_of(hosts, names))
+        }
+        None => subject,
+    };
     conditions.extend(expectation.extended_conditions().iter().map(|condition| match condition {
         ExtendedCondition::Alive(bounds) => keyed("alive", range(*bounds)),
+        ExtendedCondition::Containers(count) => keyed("alive", range(count.alive)),
         ExtendedCondition::Late(bounds) => keyed("late", range(*bounds)),
         ExtendedCondition::Data(condition) => keyed("data", condition.word()),
         ExtendedCondition::Objective(objective) => keyed(objective.key(), objective_range(objective)),

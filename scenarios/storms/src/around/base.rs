@@ -2,20 +2,22 @@
 use std::fmt;
 use std::sync::Arc;
 
-use reports::internal::Untested;
+use reports::internal::{Untested, VerdictNotes};
 use scenarios_core::edit::{self, yaml};
 use scenarios_core::internal::{PausedRun, work};
 use scenarios_core::runner::{self, RunOptions, RunOutcome, Verdict};
 use scenarios_core::sites::{SiteList, sites_of_cluster};
 use scenarios_core::{Cluster, Scenario, ScenarioErrors, When};
 use serde_json::Value;
-use sim_core::kernel::{SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::ServiceId;
 use sim_core::record::Keep;
 use trials::internal::{DELAY_MAX, Goal, Trial, Unsettled};
 
+use super::case::{Case, ControllerOutcome, Outcome};
 use super::changes::Changes;
 use super::exercise::{Ending, Exercise, StepObserver};
+use super::interrupts::{Interrupt, JUST_BEFORE_SECONDS};
 use super::moments::{Aim, Moment, Moments};
 use super::observer::{CaseObserver, ReferenceObserver};
 use super::own_run::{second, started, targets};
@@ -38,6 +40,9 @@ const REPAIR_ATTEMPTS: usize = 6;
 /// The most groups of services whose start is followed by steps, besides the last group.
 const STARTS_MAX: usize = 3;
 
+/// The most looks of each controller of a harness that get a moment of their own.
+const LOOKS_MAX: u64 = 2;
+
 /// The most time spans of expectations that get a moment of their own.
 const SPANS_MAX: usize = 8;
 
@@ -57,60 +62,7 @@ pub enum Properties {
     Survival,
 }
 
-/// The steps that are added to the scenario, in order of time.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Case {
-    pub(super) steps: Vec<Step>,
-    /// True if its services get all the time that they may need to recover.
-    pub(super) has_long_timeout: bool,
-    /// The second at which a trial of that has ended. None if there was no trial.
-    trial_end: Option<u64>,
-    /// True if the cluster was still busy then.
-    pub is_unfinished: bool,
-    /// For a crash point, the change that its crash follows, in words.
-    change: Option<String>,
-    /// True if it need not be run from its text.
-    pub(super) may_fork: bool,
-}
-
 impl Case {
-    pub(super) fn of(steps: Vec<Step>) -> Self {
-        Case { steps, ..Case::default() }
-    }
-
-    pub(super) fn at_point(crash: Step, change: &str) -> Self {
-        Case { change: Some(change.to_owned()), may_fork: true, ..Case::of(vec![crash]) }
-    }
-
-    /// A copy that is run from its text.
-    pub(super) fn unforked(&self) -> Self {
-        Case { may_fork: false, ..self.clone() }
-    }
-
-    /// True if it is the crash of a crash point.
-    #[must_use]
-    pub fn is_at_point(&self) -> bool {
-        self.change.is_some()
-    }
-
-    /// True if it has one step, which is aimed at something that goes on in the scenario.
-    #[must_use]
-    pub fn is_aimed_single(&self) -> bool {
-        matches!(self.steps[..], [only] if only.aim != Aim::Calm || self.is_at_point())
-    }
-
-    /// The number of its steps, without their repairs.
-    #[must_use]
-    pub fn step_count(&self) -> usize {
-        self.steps.len()
-    }
-
-    /// False if all its steps are commands.
-    #[must_use]
-    pub fn has_fault(&self) -> bool {
-        self.steps.iter().any(Step::is_fault)
-    }
-
     /// Collects the moments of its run at which another step can follow.
     #[must_use]
     pub fn moments(&self, base: &Base) -> Moments {
@@ -122,19 +74,6 @@ impl Case {
     pub fn step_observer(&self, base: &Base) -> StepObserver {
         StepObserver::new(self.steps.iter().map(|step| base.targets.planned(step)).collect())
     }
-}
-
-/// What the run of a case has shown.
-#[derive(Clone, Debug)]
-pub struct Outcome {
-    /// The case as it was run.
-    pub case: Case,
-    /// The numbers of the properties that it breaks, in order.
-    pub broken: Vec<usize>,
-    /// Where another step can be aimed.
-    pub moments: Moments,
-    /// What it has exercised, until the search has counted that.
-    pub exercise: Exercise,
 }
 
 /// A scenario, with what its own run has shown.
@@ -163,6 +102,8 @@ pub struct Base {
     pub calm: u64,
     /// The seconds at which a first step can come: `calm`, and when services that are created later have started.
     starts: Vec<u64>,
+    /// The seconds just before the controllers of a harness look at the cluster.
+    before_looks: Vec<u64>,
     /// The last second at which a step can still matter.
     last: u64,
     /// The events and requests of its run.
@@ -236,10 +177,11 @@ impl Base {
             started,
             calm,
             starts,
+            before_looks: Vec::new(),
         };
         // What fails for any case is an error of the file, and not a defect of the search.
         let sample_case = base.next(&Case::default(), &Moments::after(0)).next().unwrap_or_default();
-        (base.parse)(&base.try_text(&sample_case.steps, base.end(&sample_case))?)?;
+        (base.parse)(&base.try_text(&sample_case, base.end(&sample_case))?)?;
         if properties == Properties::Survival {
             base.unchecked = unchecked_services(&run, &base.survival);
         }
@@ -262,6 +204,19 @@ impl Base {
         let at = second(time) + 1;
         if let Err(place @ 1..) = self.starts.binary_search(&at) {
             self.starts.insert(place, at);
+        }
+        self
+    }
+
+    /// Also tries first steps just before the first looks of controllers that see the cluster at these intervals.
+    #[must_use]
+    pub fn with_looks(mut self, intervals: &[SimDuration]) -> Self {
+        for every in intervals {
+            let earliest = SimDuration::from_secs(self.calm + JUST_BEFORE_SECONDS);
+            let first = earliest.as_nanos().div_ceil(every.as_nanos());
+            let looks = (first..first + LOOKS_MAX).map(|number| SimTime::ZERO + every.times(number));
+            let looks = looks.filter(|look| *look < self.scenario.setup.until);
+            self.before_looks.extend(looks.map(|look| second(look) - JUST_BEFORE_SECONDS));
         }
         self
     }
@@ -315,7 +270,9 @@ impl Base {
             .map(second)
             .chain(self.starts.iter().copied())
             .fold(second(self.targets.last_time(&case.steps)), u64::max);
-        let mut settled = last + settle;
+        let has_to_recover = settle > 0 && case.step_count() > 0 && !self.controllers().is_empty();
+        let mut settled =
+            if has_to_recover { last.max(second(self.recovered(case, &[]))) } else { last } + settle;
         if case.is_at_point() && self.properties != Properties::OfFile {
             settled = settled.next_multiple_of(SHARED_END_SECONDS);
         }
@@ -323,7 +280,7 @@ impl Base {
     }
 
     /// The scenario file with more steps and another end. Fails if the file cannot be edited.
-    fn try_text(&self, steps: &[Step], end: SimTime) -> Result<String, ScenarioErrors> {
+    fn try_text(&self, case: &Case, end: SimTime) -> Result<String, ScenarioErrors> {
         let name = &self.scenario.name;
         let mut text = self.text.clone();
         if self.properties == Properties::Survival {
@@ -331,22 +288,26 @@ impl Base {
             text += &yaml::entry("expect", &Value::Array(expect));
         }
         let end = if self.properties == Properties::Survival { SimTime::from_secs(second(end)) } else { end };
-        edit::with_end(&edit::with_entries(&text, name, &self.targets.entries(steps))?, name, end)
+        text = edit::with_entries(&text, name, &self.targets.entries(&case.steps))?;
+        for interrupt in &case.interrupts {
+            text = edit::with_entry(&text, name, &interrupt.entry())?;
+        }
+        edit::with_end(&text, name, end)
     }
 
     /// The scenario file of a case.
     #[must_use]
     pub fn text(&self, case: &Case) -> String {
-        self.edited(&case.steps, self.end(case))
+        self.edited(case, self.end(case))
     }
 
     /// What all cases with this end have in common.
     pub(super) fn without_steps(&self, end: SimTime) -> Scenario {
-        self.read(&self.edited(&[], end))
+        self.read(&self.edited(&Case::default(), end))
     }
 
-    fn edited(&self, steps: &[Step], end: SimTime) -> String {
-        self.try_text(steps, end)
+    fn edited(&self, case: &Case, end: SimTime) -> String {
+        self.try_text(case, end)
             .unwrap_or_else(|errors| panic!("the file could be edited before, but:\n{errors}"))
     }
 
@@ -363,7 +324,9 @@ impl Base {
     /// A line for each step of a case.
     #[must_use]
     pub fn words(&self, case: &Case) -> Vec<String> {
-        case.steps.iter().map(|step| self.targets.words(step, &case.steps, case.change.as_deref())).collect()
+        let steps =
+            case.steps.iter().map(|step| self.targets.words(step, &case.steps, case.change.as_deref()));
+        steps.chain(case.interrupts.iter().map(Interrupt::words)).collect()
     }
 
     /// Runs a case. Its properties are the expectations of its file. A repair that docker refuses, as during an election, is the
@@ -387,7 +350,8 @@ impl Base {
             }
             let end = Ending::of(&run.recording.census).with_untested(run.untested(), &scenario);
             let exercise = Exercise { steps: observer.steps, end };
-            return Outcome { case, broken: broken_properties(&run), moments: observer.moments, exercise };
+            let (broken, controllers) = (broken_properties(&run), controllers_of(&run, &scenario));
+            return Outcome { case, broken, moments: observer.moments, exercise, controllers };
         }
     }
 
@@ -396,9 +360,11 @@ impl Base {
     pub fn run_reference(&self) -> (Outcome, Changes) {
         let case = Case::default();
         let mut observer = ReferenceObserver { moments: case.moments(self), changes: Changes::default() };
-        let run = runner::run(&self.read(&self.text(&case)), RunOptions::default(), &mut observer);
+        let scenario = self.read(&self.text(&case));
+        let run = runner::run(&scenario, RunOptions::default(), &mut observer);
         let ReferenceObserver { moments, changes } = observer;
-        (Outcome { case, broken: broken_properties(&run), moments, exercise: Exercise::default() }, changes)
+        let (broken, controllers) = (broken_properties(&run), controllers_of(&run, &scenario));
+        (Outcome { case, broken, moments, exercise: Exercise::default(), controllers }, changes)
     }
 
     /// Completes the fork of a case. It offers no moments, since no step follows a crash point.
@@ -407,7 +373,8 @@ impl Base {
         let mut steps = case.step_observer(self);
         let run = fork.finish(&mut steps);
         let exercise = Exercise { steps, end: Ending::of(&run.recording.census) };
-        Outcome { broken: broken_properties(&run), moments: case.moments(self), case, exercise }
+        let controllers = ControllerOutcome::default();
+        Outcome { broken: broken_properties(&run), moments: case.moments(self), case, exercise, controllers }
     }
 
     /// Lets a case go on until its services have all their replicas, or a trial shows that they will not get them.
@@ -454,9 +421,10 @@ impl Base {
                 vec![(last.at + 1, Aim::Together), calm]
             }
         };
-        for moment in &offered.found {
+        let looks = self.before_looks.iter().filter(|_| case.steps.is_empty()).map(|at| (*at, Aim::Tick));
+        for moment in offered.found.iter().copied().chain(looks) {
             if moments.iter().all(|(at, _)| *at != moment.0) {
-                moments.push(*moment);
+                moments.push(moment);
             }
         }
         // What must hold for a time gets a step within that time.
@@ -484,6 +452,11 @@ impl Base {
 /// The numbers of the expectations that have failed in a run.
 fn broken_properties(run: &RunOutcome) -> Vec<usize> {
     (0..run.judgements.len()).filter(|index| run.judgements[*index].verdict == Verdict::Failed).collect()
+}
+
+fn controllers_of(run: &RunOutcome, scenario: &Scenario) -> ControllerOutcome {
+    let logs = VerdictNotes::of(&run.recording).controllers.clone();
+    ControllerOutcome::new(logs, &scenario.setup, &run.recording.facts, run.simulation.trace_hash())
 }
 
 /// The services at the end of a run that have no need.

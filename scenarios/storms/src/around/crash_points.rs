@@ -8,7 +8,8 @@ use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{ObjectId, ServiceId};
 
-use super::base::{Base, Case, Properties};
+use super::base::{Base, Properties};
+use super::case::Case;
 use super::changes::{Change, ChangeKind, Changes, Victim};
 use super::kinds::FaultKind;
 use super::step::Step;

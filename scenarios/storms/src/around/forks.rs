@@ -4,7 +4,8 @@ use scenarios_core::internal::{PausedRun, can_fork};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{HostId, ObjectId};
 
-use super::base::{Base, Case};
+use super::base::Base;
+use super::case::Case;
 
 /// Makes a fork for one case after the other. Cases share a run as long as they come in order of time, and have the same end.
 pub struct Forks<'a> {

@@ -26,6 +26,8 @@ pub enum Aim {
     Return,
     /// The steps before are over, and have left the replicas where they went.
     Afterwards,
+    /// A controller is about to run.
+    Tick,
 }
 
 impl Aim {
@@ -38,6 +40,7 @@ impl Aim {
             Aim::Election => ", during an election",
             Aim::Restart => ", while a task is replaced",
             Aim::Return => ", just after a node has returned",
+            Aim::Tick => ", shortly before a controller runs",
             Aim::Afterwards => ", after the repair",
         }
     }

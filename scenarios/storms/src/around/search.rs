@@ -2,7 +2,9 @@
 
 use sim_core::kernel::{SimTime, SortedSet, Stream};
 
-use super::base::{Base, Case, Outcome, Properties};
+use super::aimed::ControllerReport;
+use super::base::{Base, Properties};
+use super::case::{Case, Outcome};
 use super::crash_points::{CrashPoints, PointCoverage, Share};
 use super::moments::Aim;
 use super::step::Step;
@@ -48,10 +50,12 @@ pub struct Report {
     pub runs_for_all_points: Option<usize>,
     /// What the cases of the levels and of the crash points have exercised.
     pub tally: Tally,
+    /// Present after a search of controllers.
+    pub controllers: Option<ControllerReport>,
 }
 
 /// Runs cases, and returns their outcomes in the order of the cases. A case that cannot be run is left out.
-type Run<'a> = &'a mut dyn FnMut(Vec<Case>) -> Vec<Outcome>;
+pub(super) type Run<'a> = &'a mut dyn FnMut(Vec<Case>) -> Vec<Outcome>;
 
 /// Searches until all `properties` (their number) are broken, or `runs` cases were tried. `reference` is the outcome of the case
 /// without steps, and `points` are those of its run. The result is deterministic.

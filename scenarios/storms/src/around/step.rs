@@ -32,6 +32,8 @@ pub struct Bounds {
     pub names_faults: bool,
     /// Likewise for the kinds of commands.
     pub names_commands: bool,
+    /// True if the requests of controllers are interrupted.
+    pub interrupts: bool,
     /// The most steps of a case.
     pub steps: usize,
     /// The most steps that are in force at a time.
@@ -50,6 +52,7 @@ impl Default for Bounds {
             commands: vec![CommandKind::Update, CommandKind::Drain],
             names_faults: false,
             names_commands: false,
+            interrupts: true,
             steps: 3,
             at_once: 3,
             are_repaired: true,
@@ -148,6 +151,11 @@ impl Step {
     /// True if two steps differ at most in their time.
     pub(super) fn does_the_same_as(&self, other: &Step) -> bool {
         (self.kind, self.target, self.lasts) == (other.kind, other.target, other.lasts)
+    }
+
+    /// What it does, without its time, as a key.
+    pub(super) fn description(&self) -> String {
+        format!("{} {} {:?}", self.kind.name(), self.target, self.lasts)
     }
 
     pub(super) fn is_crash(&self) -> bool {

@@ -12,6 +12,9 @@ use super::tally::entry;
 /// The list of a search. It qualifies what has held, so it is empty if every property is broken.
 #[must_use]
 pub fn untested(base: &Base, report: &Report, has_policy: bool) -> Vec<Untested> {
+    if let Some(controllers) = &report.controllers {
+        return controllers.untested.clone();
+    }
     let found = report.found.iter().flat_map(|finding| &finding.broken);
     let broken: SortedSet<usize> = found.chain(&report.broken_anyway).copied().collect();
     if !broken.is_empty() && broken.len() == base.property_count() {

@@ -3,7 +3,8 @@ use std::fmt;
 
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 
-use super::base::{Base, Case};
+use super::base::Base;
+use super::case::Case;
 use super::step::exact_seconds;
 
 /// The most runs that look for the two edges of a window.

@@ -7,7 +7,7 @@ use super::CommandRun;
 use crate::client::ClientError;
 use crate::client::plan::Ask;
 use crate::model::command::ServiceCommand;
-use crate::protocol::{ApiRead, ApiRequest, ApiResponse, ApiWrite, ServiceVersion};
+use crate::protocol::{ApiRead, ApiRequest, ApiResponse, ApiWrite, ReadVersion};
 
 /// The read that comes before a question for the registry that takes time.
 pub(super) fn read_before_registry(command: &ServiceCommand) -> Option<Ask> {
@@ -17,20 +17,25 @@ pub(super) fn read_before_registry(command: &ServiceCommand) -> Option<Ask> {
 
 impl CommandRun {
     /// The version on which a request is based, if an earlier request has read it.
-    pub(crate) fn version_for(&self, request: &ApiRequest) -> Option<ServiceVersion> {
+    pub(crate) fn version_for(&self, request: &ApiRequest) -> Option<ReadVersion> {
         let (Some(stack), ApiRequest::Write(ApiWrite::ReplaceService { create, .. })) =
             (&self.stack, request)
         else {
             return self.read_version;
         };
-        stack.service(&create.spec.annotations.name).map(|listed| ServiceVersion::of(&listed.service))
+        stack.service(&create.spec.annotations.name).map(|listed| ReadVersion::of(&listed.service))
+    }
+
+    /// Bases the write of the command on the version that a client of the Engine API has named.
+    pub(crate) fn base_on(&mut self, version: u64) {
+        self.read_version = Some(ReadVersion { service: None, version });
     }
 
     /// Handles the answer to [`read_before_registry`].
     pub(super) fn service_read(&mut self, answer: Result<ApiResponse, ClientError>) {
         match answer {
             Ok(ApiResponse::ServiceDetails(details)) => match details.first() {
-                Some(Ok(details)) => self.read_version = Some(ServiceVersion::of(&details.service)),
+                Some(Ok(details)) => self.read_version = Some(ReadVersion::of(&details.service)),
                 // The registry is not asked, and the update reports the unknown service.
                 Some(Err(_)) | None => self.waiting.retain(|ask| !matches!(ask, Ask::Registry(_))),
             },

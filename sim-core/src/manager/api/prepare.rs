@@ -21,7 +21,7 @@ use crate::model::{
     Cluster, ClusterSpec, ContainerSpec, FileId, FileKind, FileSpec, NetworkId, NetworkSpec, NodeId,
     NodeRole, NodeSpec, Service, ServiceId, ServiceSpec, TaskSpec,
 };
-use crate::protocol::{ApiError, ApiResponse, ApiWrite, NodeQuery, ObjectKind, ServiceVersion};
+use crate::protocol::{ApiError, ApiResponse, ApiWrite, NodeQuery, ObjectKind, ReadVersion};
 use crate::store::Store;
 
 /// The outcome of preparing a write request.
@@ -59,14 +59,14 @@ pub(crate) enum PreparedWrite {
 /// If an object that it names does not exist, or the change is invalid.
 pub(super) fn prepare(
     request: ApiWrite,
-    based_on: Option<ServiceVersion>,
+    based_on: Option<ReadVersion>,
     extended: Option<&ExtendedCommand>,
     store: &Store,
     api_context: &ApiContext,
 ) -> Result<Prepared, ApiError> {
     let seed = api_context.seed;
-    if let Some(read) = based_on.filter(|read| store.service(read.service).is_none()) {
-        return Err(ApiError::NoSuch { kind: ObjectKind::Service, reference: read.service.text(seed) });
+    if let Some(service) = based_on.and_then(|read| read.service).filter(|id| store.service(*id).is_none()) {
+        return Err(ApiError::NoSuch { kind: ObjectKind::Service, reference: service.text(seed) });
     }
     let mut write = match request {
         ApiWrite::CreateService(create) => PreparedWrite::CreateService(new_spec(&create, store, seed)?),
@@ -137,7 +137,12 @@ pub(super) fn prepare(
             PreparedWrite::RotateUnlockKey { version: stored_cluster(store)?.meta.version }
         }
     };
-    if let (PreparedWrite::UpdateService { version, .. }, Some(read)) = (&mut write, based_on) {
+    if let Some(read) = based_on
+        && let PreparedWrite::UpdateService { version, .. }
+        | PreparedWrite::RollbackService { version, .. }
+        | PreparedWrite::UpdateNode { version, .. }
+        | PreparedWrite::UpdateFile { version, .. } = &mut write
+    {
         *version = read.version;
     }
     Ok(Prepared::Write(write))

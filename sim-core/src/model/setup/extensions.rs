@@ -89,6 +89,12 @@ pub struct Extensions {
     /// The `sites` of the scenario.
     #[doc(hidden)]
     pub sites: super::UserData,
+    /// The `controllers` of the scenario, with the interrupts of its timeline.
+    #[doc(hidden)]
+    pub controllers: super::UserData,
+    /// The programs that the caller has given for those controllers.
+    #[doc(hidden)]
+    pub controller_programs: super::UserData,
 }
 
 impl Extensions {

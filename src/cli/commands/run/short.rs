@@ -40,6 +40,9 @@ fn why_command(selection: &Selection) -> Option<String> {
     for (name, value) in &selection.sets {
         flags.extend(["--set".to_owned(), format!("{name}={value}")]);
     }
+    for (name, command) in &selection.controllers.controllers {
+        flags.extend(["--controller".to_owned(), format!("{name}={command}")]);
+    }
     words.extend(flags.iter().map(|flag| scenarios::shell::quote_for_terminal(flag)));
     Some(format!("swarm-sim why {}", words.join(" ")))
 }

@@ -11,6 +11,7 @@ use sim_core::record::Keep;
 
 use crate::arguments::{EntryName, Format, RunArguments};
 use crate::commands::{load, scenario_options, simulate};
+use crate::controllers::{self, Programs};
 use crate::failure::CliError;
 use crate::{ExitStatus, output, progress};
 
@@ -35,9 +36,10 @@ pub(super) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     let indices: Vec<usize> = entries.iter().map(|entry| entry.index).collect();
     let until = full.setup.until;
     let options = ScenarioOptions { until: Some(until), ..scenario_options(&arguments.selection)? };
-    let rest = parse_without(&text, label, &options, &source.client(), &indices).inspect_err(|_| {
+    let mut rest = parse_without(&text, label, &options, &source.client(), &indices).inspect_err(|_| {
         output::print_remark(&format!("the rest of {label} is not valid without{}", list(&entries)));
     })?;
+    Programs::of(&arguments.selection.controllers)?.bind(&mut rest)?;
     let run = |scenario: &Scenario| {
         let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
         simulate(scenario, label, || {
@@ -45,7 +47,9 @@ pub(super) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
         })
     };
     let (first, second) = progress::during("running it twice", || (run(&full), run(&rest)));
-    let differences = Difference::all((&full, &first?), (&rest, &second?));
+    let (first, second) = (first?, second?);
+    controllers::check(&first).and(controllers::check(&second))?;
+    let differences = Difference::all((&full, &first), (&rest, &second));
     if arguments.format == Format::Json {
         let entry = |entry: &&WrittenEntry| json!({ "line": entry.lines.start(), "at_ns": entry.at.as_nanos(), "text": entry.text });
         let object = json!({

@@ -14,10 +14,10 @@ use tokio::sync::Semaphore;
 use tokio::time::timeout;
 use tokio_rustls::TlsAcceptor;
 
+use crate::http::READ_TIMEOUT;
+
 /// How many connections there can be at once.
 pub(super) const CONNECTIONS_MAX: usize = 1_000;
-/// How long a client may take to send a request, and to begin the next one.
-pub(super) const READ_TIMEOUT: Duration = Duration::from_secs(60);
 /// How long the input of a rejected client is drained before its connection is closed.
 const LINGER_TIMEOUT: Duration = Duration::from_secs(1);
 

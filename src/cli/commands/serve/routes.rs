@@ -3,21 +3,17 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
-use axum::body::{Bytes, to_bytes};
 use axum::extract::State;
-use axum::http::{HeaderValue, Method, StatusCode, header};
+use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use daemon::{Caller, Reply, Request, Session};
 use sim_core::model::HostId;
-use sim_core::model::version::{API_VERSION, ENGINE_VERSION};
-use tokio::time::timeout;
 
-use super::connections::{ConnectionNumber, READ_TIMEOUT};
+use super::connections::ConnectionNumber;
 use super::origin::{Reach, refusal};
 use super::{Served, simulator, streams};
+use crate::http::{has_credentials, read_body, to_http};
 
-/// The largest body of a request.
-const BODY_MAX: usize = scenarios::limits::API_REQUEST.max as usize;
 /// How often a pending request polls for its response.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
@@ -47,14 +43,9 @@ async fn answer(State(address): State<Address>, mut request: axum::extract::Requ
     let is_for_output = offered.is_some_and(|offered| offered.as_bytes().eq_ignore_ascii_case(b"tcp"));
     let upgrade = is_for_output.then(|| hyper::upgrade::on(&mut request));
     let (parts, body) = request.into_parts();
-    let body = match timeout(READ_TIMEOUT, to_bytes(body, BODY_MAX)).await {
-        Ok(Ok(body)) => String::from_utf8_lossy(&body).into_owned(),
-        Ok(Err(_)) => {
-            return to_http(&daemon::Response::error(413, "a request may have at most 4 MiB"), false);
-        }
-        Err(_) => {
-            return to_http(&daemon::Response::error(408, "the request took too long to arrive"), false);
-        }
+    let body = match read_body(body).await {
+        Ok(body) => body,
+        Err(refusal) => return to_http(&refusal, false),
     };
     let target = parts.uri.path_and_query().map_or("/", |target| target.as_str()).to_owned();
     if let Some(path) = target.strip_prefix("/simulator") {
@@ -64,7 +55,7 @@ async fn answer(State(address): State<Address>, mut request: axum::extract::Requ
         Ok(request) => request,
         Err(refused) => return to_http(&refused, false),
     };
-    if parts.headers.get("x-registry-auth").is_some_and(|credentials| !credentials.is_empty()) {
+    if has_credentials(&parts.headers) {
         request.note_credentials();
     }
     let is_head = parts.method == Method::HEAD;
@@ -97,6 +88,10 @@ async fn answer(State(address): State<Address>, mut request: axum::extract::Requ
         Some(Reply::Pending(pending)) if request.path.ends_with("/wait") => {
             streams::exit(served, host, pending)
         }
+        Some(Reply::Pending(_)) if parts.method.is_safe() && refuses_to_wait(&parts.headers) => to_http(
+            &daemon::Response::error(503, "the engine does not answer, because its host is down or frozen"),
+            is_head,
+        ),
         Some(Reply::Pending(pending)) => loop {
             tokio::time::sleep(POLL_INTERVAL).await;
             let asked = pending.clone();
@@ -110,21 +105,9 @@ async fn answer(State(address): State<Address>, mut request: axum::extract::Requ
     }
 }
 
-const SWARM: header::HeaderName = header::HeaderName::from_static("swarm");
-
-/// A response with the headers that clients look for.
-pub(super) fn to_http(response: &daemon::Response, is_head: bool) -> Response {
-    let daemon::Response { status, body, kind, in_chunks } = response;
-    let server = format!("Docker/{ENGINE_VERSION} (linux)");
-    let headers = [
-        ("content-type", *kind),
-        ("api-version", API_VERSION),
-        ("docker-experimental", "false"),
-        ("ostype", "linux"),
-        ("server", &server),
-    ];
-    let status = StatusCode::from_u16(*status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
-    let body = if is_head { Bytes::new() } else { Bytes::from_owner(Arc::clone(body)) };
-    let body = if *in_chunks { streams::chunked(body) } else { body.into() };
-    (status, headers, body).into_response()
+/// True with `Prefer: wait=0` (RFC 7240), for a client that would have to let time pass itself.
+fn refuses_to_wait(headers: &HeaderMap) -> bool {
+    headers.get("prefer").is_some_and(|preference| preference == "wait=0")
 }
+
+const SWARM: header::HeaderName = header::HeaderName::from_static("swarm");

@@ -11,8 +11,9 @@ use serde_json::{Value, json};
 use tokio::task::spawn_blocking;
 use viewer::session_page;
 
-use super::routes::{INTERNAL_ERROR, to_http};
+use super::routes::INTERNAL_ERROR;
 use super::{Served, pacing};
+use crate::http::to_http;
 
 const JSON: &str = "application/json";
 const MEASURES: &str = "/measures";

@@ -3,7 +3,7 @@ use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
 
-use axum::body::{Body, Bytes};
+use axum::body::Body;
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use daemon::{Events, Logs, Pending, Reply, Request, Session};
@@ -15,7 +15,7 @@ use tokio::io::{AsyncWriteExt, copy, sink};
 use tokio::time::{sleep, timeout};
 
 use super::Served;
-use super::connections::READ_TIMEOUT;
+use crate::http::READ_TIMEOUT;
 
 /// How often a stream polls the session.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
@@ -82,11 +82,6 @@ pub(super) fn repeat(served: Arc<Served>, host: HostId, request: Request) -> Res
         Some((Ok::<_, Infallible>(response.text_of_body().into_owned() + "\n"), (served, request, false)))
     };
     streaming_response("application/json", Body::from_stream(stream::unfold((served, request, true), next)))
-}
-
-/// A complete body with chunked transfer encoding.
-pub(super) fn chunked(body: Bytes) -> Body {
-    Body::from_stream(stream::iter([Ok::<_, Infallible>(body)]))
 }
 
 fn streaming_response(kind: &'static str, body: Body) -> Response {

@@ -3,9 +3,11 @@ use std::path::Path;
 use std::sync::Arc;
 
 use indicatif::ProgressBar;
-use scenarios::internal::PausedRun;
+use reports::internal::ControllerDefect;
+use scenarios::internal::{PausedRun, has_controllers};
 use scenarios::storm::internal::{
-    Base, Bounds, Case, CommandKind, CrashPoints, FaultKind, Forks, Outcome, Properties, search, untested,
+    Base, Bounds, CONTROLLER_RUNS, Case, Changes, CommandKind, CrashPoints, FaultKind, Forks, Outcome,
+    Properties, RECOVERY_TICKS, Report, search, search_controllers, untested,
 };
 use scenarios::{Scenario, ScenarioOptions, zones};
 
@@ -13,6 +15,7 @@ use super::super::{scenario_folder, simulate};
 use super::finding::Findings;
 use super::report::Answer;
 use crate::arguments::{AroundArguments, Format, StormKind};
+use crate::controllers::Programs;
 use crate::failure::CliError;
 use crate::files::{check_folder, head, is_in_same_folder};
 use crate::source::{Destination, Input, StackOptions};
@@ -39,6 +42,8 @@ pub(super) fn run(
     check_folder(out, "the scenarios")?;
     let AroundArguments { stack, stacks, runs, .. } = arguments;
     let source = Input::load(file, *stack, stacks)?.to_scenario(&StackOptions::to(Destination::Anywhere))?;
+    let programs = Programs::of(&arguments.controllers)?;
+    let source = source.with_programs(&programs);
     if source
         .file
         .as_deref()
@@ -48,6 +53,8 @@ pub(super) fn run(
         return Err(CliError::refused(problem, "choose another folder with --out"));
     }
     let scenario = source.parse(&ScenarioOptions::default())?;
+    programs.check_used([&scenario])?;
+    check_controllers(&scenario, &source.label, arguments)?;
     if reports::internal::is_long_run(&scenario.setup) {
         let problem =
             format!("{} is a long run, and a search would repeat it hundreds of times", source.label);
@@ -62,9 +69,7 @@ pub(super) fn run(
     };
     let text = source.text()?;
     let owned_source = source.clone();
-    let parse = move |text: &str| {
-        Scenario::parse_beside(text, &owned_source.label, &ScenarioOptions::default(), &owned_source.client())
-    };
+    let parse = move |text: &str| owned_source.parse_text(text);
     let base = simulate(&scenario, &source.label, || {
         progress::during("running it without faults", || {
             Base::new(&text, Arc::new(parse), source.is_stack, properties, bounds(arguments))
@@ -78,15 +83,20 @@ pub(super) fn run(
     let (reference, changes) = simulate(&scenario, &source.label, || {
         progress::during("running it without faults", || base.run_reference())
     })?;
-    let points = CrashPoints::new(&base, changes);
-    let runs = runs.map_or_else(|| default_runs(&base, &reference, &points), |runs| runs as usize);
-    let bar = progress::bar(0, "{bar:40} {pos} of {len} runs, {elapsed}");
-    let mut found = parallel::run(jobs, &bar, || {
-        search(&base, reference, &points, base.property_count(), runs, &mut |cases| {
-            run_all(&base, cases, &bar)
-        })
-    });
+    let runs = runs.map(|runs| runs as usize);
+    let mut found = match base.controllers() {
+        [] => search_cluster(&base, reference, changes, runs, jobs),
+        _ => search_with_controllers(&base, reference, runs, jobs)?,
+    };
     if !found.has_tried_anything() && found.broken_anyway.is_empty() {
+        if found.controllers.is_some() {
+            return Err(CliError::refused(
+                format!("{} gives its controllers no time to recover from a fault", source.label),
+                format!(
+                    "let {RECOVERY_TICKS} more ticks come before its last expectation, or expect something `always`"
+                ),
+            ));
+        }
         if base.bounds.faults == [FaultKind::ZoneOutage] && zones::hosts(&scenario.setup).len() < 2 {
             return Err(CliError::refused(
                 format!("all hosts of {} are in one zone", source.label),
@@ -113,8 +123,17 @@ pub(super) fn run(
     let files: Vec<(String, String)> = files.collect();
     let paths: Vec<_> = files.iter().map(|(name, _)| out.join(name)).collect();
     let untested = untested(&base, &found, false);
-    let answer =
-        Answer { base: &base, report: &found, findings, source: &source, paths: &paths, untested, is_strict };
+    let commands = &arguments.controllers.controllers;
+    let answer = Answer {
+        base: &base,
+        report: &found,
+        findings,
+        source: &source,
+        paths: &paths,
+        commands,
+        untested,
+        is_strict,
+    };
     if !files.is_empty() || out.is_dir() {
         let files: Vec<(&str, &str)> =
             files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
@@ -129,6 +148,58 @@ pub(super) fn run(
         .into_iter()
         .for_each(|(_, text)| scenario_folder::remark_on_what_it_lacks(out, text, &source));
     Ok(if answer.has_passed() { ExitStatus::Passed } else { ExitStatus::Failed })
+}
+
+/// Refuses a search that could not test the controllers of a scenario, or that asks for those which it lacks.
+fn check_controllers(scenario: &Scenario, label: &str, arguments: &AroundArguments) -> Result<(), CliError> {
+    let has_controllers = has_controllers(&scenario.setup);
+    if has_controllers && scenario.expectations.is_empty() {
+        let problem = format!("{label} does not say what its controllers have to achieve");
+        return Err(CliError::refused(problem, "write what must hold under `expect`"));
+    }
+    if !has_controllers && arguments.faults.contains(&StormKind::Interrupt) {
+        let problem = format!("{label} has no controller to interrupt");
+        return Err(CliError::refused(problem, "declare one under `controllers`, or leave out `interrupt`"));
+    }
+    Ok(())
+}
+
+fn search_cluster(
+    base: &Base,
+    reference: Outcome,
+    changes: Changes,
+    runs: Option<usize>,
+    jobs: Option<u16>,
+) -> Report {
+    let points = CrashPoints::new(base, changes);
+    let runs = runs.unwrap_or_else(|| default_runs(base, &reference, &points));
+    let bar = progress::bar(0, "{bar:40} {pos} of {len} runs, {elapsed}");
+    parallel::run(jobs, &bar, || {
+        search(base, reference, &points, base.property_count(), runs, &mut |cases| run_all(base, cases, &bar))
+    })
+}
+
+fn search_with_controllers(
+    base: &Base,
+    reference: Outcome,
+    runs: Option<usize>,
+    jobs: Option<u16>,
+) -> Result<Report, CliError> {
+    let runs = runs.unwrap_or(CONTROLLER_RUNS);
+    let bar = progress::bar(0, &format!("{{spinner}} {{pos}} of at most {runs} runs, {{elapsed}}"));
+    let report = parallel::run(jobs, &bar, || {
+        search_controllers(base, reference, base.property_count(), runs, &mut |cases| {
+            run_all(base, cases, &bar)
+        })
+    });
+    let Some((case, defect)) =
+        report.controllers.as_ref().and_then(|controllers| controllers.defect.as_ref())
+    else {
+        return Ok(report);
+    };
+    let faults = base.words(case).into_iter().map(|fault| format!("; with the fault {fault}"));
+    let problem = defect.problem.clone() + &faults.collect::<String>();
+    Err((&ControllerDefect { problem, help: defect.help.clone() }).into())
 }
 
 /// As many runs as take a few seconds, and up to as many again for crash points.
@@ -181,6 +252,7 @@ fn bounds(arguments: &AroundArguments) -> Bounds {
     let commands = [(StormKind::Update, CommandKind::Update), (StormKind::Drain, CommandKind::Drain)];
     if !faults.is_empty() {
         (bounds.names_faults, bounds.names_commands) = (true, true);
+        bounds.interrupts = faults.contains(&StormKind::Interrupt);
         bounds.faults =
             names.iter().filter(|(name, _)| faults.contains(name)).map(|(_, kind)| *kind).collect();
         bounds.commands.retain(|kind| faults.iter().any(|name| commands.contains(&(*name, *kind))));

@@ -100,36 +100,20 @@ impl Finding {
     fn of(base: &Base, case: &Case, broken: &[usize], reference: &RunOutcome) -> Self {
         let scenario = scenario_with_sites(base, case);
         let (outcome, unmet) = run_for_unmet(&scenario, Locale::ENGLISH);
-        let is_about_data = |index: &usize| {
-            let conditions = scenario.expectations[*index].extended_conditions();
-            conditions.iter().any(|condition| matches!(condition, ExtendedCondition::Data(_)))
-        };
         let mut broken = broken.to_vec();
-        broken.sort_indirect_by_key(|index| !is_about_data(index));
+        broken.sort_indirect_by_key(|index| !is_about_data(&scenario, *index));
 
-        let subject = &scenario.expectations[broken[0]].subject;
-        // An objective is only judged at the end of its window, when the service may long be back.
-        let outage = base.survival.get(broken[0]).filter(|check| check.need == Need::Replica);
-        let outage = outage.and_then(|check| check.first_added_outage(&outcome.recording));
-        let failed_at = outage.or(unmet[broken[0]].as_ref().map(|failure| failure.at));
-        let until_failure = run_with_facts(&scenario, answered(&scenario, subject).or(failed_at));
-        let failing_anyway = failed_commands(reference);
-        let mut defeated = failed_commands(&until_failure);
-        defeated.retain(|(line, _)| failing_anyway.iter().all(|(known, _)| known != line));
-        let mut causes = Vec::new();
-        for (line, at) in defeated.into_iter().take(LINES_MAX) {
-            causes.push(format!("`docker {line}` fails at {} s", at.since(SimTime::ZERO).as_secs()));
-        }
-        // The first conclusion about a service sums up its state. Any later one can say how its data was lost.
-        let mut conclusions = conclusions(&scenario, subject, until_failure);
-        if is_about_data(&broken[0]) {
-            conclusions.truncate(LINES_MAX + 1);
-            conclusions.iter_mut().take(1).for_each(|state| state.insert_str(0, "afterwards, "));
-        } else {
-            conclusions.truncate(if base.survival.is_empty() { 2 } else { 1 });
-        }
-        causes.extend(conclusions);
-
+        // The state of a subject does not say why a controller has brought it about. Its requests do, and are shown apart.
+        let causes = match base.controllers() {
+            [] => {
+                let failed_at = unmet[broken[0]].as_ref().map(|failure| failure.at);
+                let outage = base.survival.get(broken[0]).filter(|check| check.need == Need::Replica);
+                // An objective is only judged at the end of its window, when the service may long be back.
+                let outage = outage.and_then(|check| check.first_added_outage(&outcome.recording));
+                causes(base, &scenario, (broken[0], outage.or(failed_at)), reference)
+            }
+            _ => Vec::new(),
+        };
         let sites = SiteOutage::all(base, &outcome, reference);
         let faults = base.words(case);
         if base.survival.is_empty() {
@@ -149,6 +133,39 @@ impl Finding {
             causes,
         }
     }
+}
+
+fn is_about_data(scenario: &Scenario, expectation: usize) -> bool {
+    let conditions = scenario.expectations[expectation].extended_conditions();
+    conditions.iter().any(|condition| matches!(condition, ExtendedCondition::Data(_)))
+}
+
+/// Why the expectation with an index has failed at a time: the commands that the faults have defeated, and the state of its subject.
+fn causes(
+    base: &Base,
+    scenario: &Scenario,
+    (index, failed_at): (usize, Option<SimTime>),
+    reference: &RunOutcome,
+) -> Vec<String> {
+    let subject = &scenario.expectations[index].subject;
+    let until_failure = run_with_facts(scenario, answered(scenario, subject).or(failed_at));
+    let failing_anyway = failed_commands(reference);
+    let mut defeated = failed_commands(&until_failure);
+    defeated.retain(|(line, _)| failing_anyway.iter().all(|(known, _)| known != line));
+    let mut causes = Vec::new();
+    for (line, at) in defeated.into_iter().take(LINES_MAX) {
+        causes.push(format!("`docker {line}` fails at {} s", at.since(SimTime::ZERO).as_secs()));
+    }
+    // The first conclusion about a service sums up its state. Any later one can say how its data was lost.
+    let mut conclusions = conclusions(scenario, subject, until_failure);
+    if is_about_data(scenario, index) {
+        conclusions.truncate(LINES_MAX + 1);
+        conclusions.iter_mut().take(1).for_each(|state| state.insert_str(0, "afterwards, "));
+    } else {
+        conclusions.truncate(if base.survival.is_empty() { 2 } else { 1 });
+    }
+    causes.extend(conclusions);
+    causes
 }
 
 impl ServiceFailure {

@@ -4,11 +4,15 @@ mod moments;
 use std::path::PathBuf;
 
 use reports::document::{Block, Language};
-use reports::internal::{SITES_MAX, UNTESTED_MAX, Untested, UntestedKind};
+use reports::internal::{
+    CONTROLLER_LINES_MAX, SITES_MAX, UNTESTED_MAX, Untested, UntestedKind, controllers_json, controllers_text,
+};
+use reports::locale::Locale;
 use reports::phrases::list;
 use reports::{Tone, counted, on_one_line, plural};
 use scenarios::storm::internal::{
-    Base, Exercised, Found, Need, Report, Window, coverage, noun, overlooks_zones,
+    Base, ControllerReport, Exercised, Found, Need, RECOVERY_TICKS, Report, Window, coverage, noun,
+    overlooks_zones,
 };
 use serde_json::{Value, json};
 use sim_core::kernel::SortedSet;
@@ -28,6 +32,8 @@ pub(super) struct Answer<'a> {
     pub(super) source: &'a ScenarioSource,
     /// The file of each finding.
     pub(super) paths: &'a [PathBuf],
+    /// The controllers with their commands.
+    pub(super) commands: &'a [(String, String)],
     pub(super) untested: Vec<Untested>,
     /// True if anything that was not tested fails the search.
     pub(super) is_strict: bool,
@@ -44,16 +50,33 @@ impl Answer<'_> {
         let mut blocks = vec![Block::Paragraph(Tone::Heading, on_one_line(&self.verdict()))];
         if let Some(finding) = &findings.anyway {
             blocks.push(Block::Gap);
-            blocks.push(Block::plain("These fail without any added fault, and were left out of the search:"));
+            if report.controllers.is_none() {
+                blocks.push(Block::plain(
+                    "These fail without any added fault, and were left out of the search:",
+                ));
+            }
             blocks.extend(finding_blocks(finding, None, "   "));
+            blocks.extend(self.requests());
         }
         for (index, finding) in findings.found.iter().enumerate() {
             blocks.push(Block::Gap);
             blocks.extend(finding_blocks(finding, report.found[index].window, &format!("{}. ", index + 1)));
             blocks.extend(labelled(Tone::Faint, "   also:  ", &[evidence(&report.found[index])]));
-            blocks.push(Block::Code(Language::Text, format!("   swarm-sim run {}", quoted(&paths[index]))));
+            blocks.extend(self.requests());
+            let option =
+                |(name, command): &(String, String)| format!(" --controller {name}={}", quoted(command));
+            let options: String = self.commands.iter().map(option).collect();
+            blocks.push(Block::Code(
+                Language::Text,
+                format!("   swarm-sim run {}{options}", quoted(&paths[index])),
+            ));
         }
         blocks.push(Block::Gap);
+        if let Some(controllers) = &report.controllers {
+            blocks.extend(self.untested_blocks());
+            blocks.extend(limits_of_search(base, report, controllers).into_iter().map(Block::faint));
+            return blocks;
+        }
         blocks.extend(
             Some(what_held(base, report, untested)).filter(|text| !text.is_empty()).map(Block::plain),
         );
@@ -68,6 +91,14 @@ impl Answer<'_> {
         blocks.extend(capacity::site_lines(&base.sites, source).iter().map(Block::faint));
         blocks.extend(assumptions(base, report, source).iter().map(|line| Block::faint(on_one_line(line))));
         blocks
+    }
+
+    /// What the controllers have done in the run that fails.
+    fn requests(&self) -> Option<Block> {
+        let text =
+            controllers_text(&self.report.controllers.as_ref()?.logs, CONTROLLER_LINES_MAX, Locale::ENGLISH);
+        let lines: Vec<String> = text.to_string().lines().map(|line| format!("   {line}")).collect();
+        Some(Block::Code(Language::Text, lines.join("\n")))
     }
 
     fn untested_blocks(&self) -> Vec<Block> {
@@ -96,7 +127,7 @@ impl Answer<'_> {
         let levels = report.levels.iter().zip(1..);
         let tried =
             levels.map(|(level, faults)| json!({ "faults": faults, "tried": level.tried, "all": level.all }));
-        let answer = json!({
+        let mut answer = json!({
             "schema": "swarm-sim/storm/1",
             "passed": self.has_passed(),
             "verdict": self.verdict(),
@@ -110,6 +141,9 @@ impl Answer<'_> {
             "unchecked": base.unchecked,
             "assumptions": assumptions(base, report, source),
         });
+        if let Some(controllers) = &report.controllers {
+            answer["controllers"] = controllers_json(&controllers.logs);
+        }
         capacity::with_sites(answer, &base.sites)
     }
 
@@ -189,6 +223,9 @@ fn assumptions(base: &Base, report: &Report, source: &ScenarioSource) -> Vec<Str
     const SURVIVAL: &str =
         "The search looks for a service that has downtime, loses its data, or does not recover.";
     const PROGRAMS: &str = "Programs are assumed to run until they are stopped, unless the stack, a known image or --images says otherwise.";
+    if let Some(controllers) = &report.controllers {
+        return limits_of_search(base, report, controllers);
+    }
     let mut lines = Vec::new();
     if !base.survival.is_empty() {
         lines.push(SURVIVAL.to_owned());
@@ -214,6 +251,39 @@ fn assumptions(base: &Base, report: &Report, source: &ScenarioSource) -> Vec<Str
     lines.extend(source.assumptions(&base.scenario));
     if source.is_stack {
         lines.push(PROGRAMS.to_owned());
+    }
+    lines
+}
+
+/// What a search of controllers has tried, and what it could not.
+fn limits_of_search(base: &Base, report: &Report, controllers: &ControllerReport) -> Vec<String> {
+    if !report.has_tried_anything() {
+        return vec!["No fault was tried.".to_owned()];
+    }
+    if !report.found.is_empty() {
+        return vec![format!("The search has stopped at this first finding, after {}.", coverage(report))];
+    }
+    let mut lines = vec![format!(
+        "After a fault, each controller gets {RECOVERY_TICKS} ticks before a state is expected."
+    )];
+    if base.bounds.are_repaired {
+        lines.push("No host fails for longer than a minute.".to_owned());
+    }
+    if report.levels.first().is_some_and(|singles| singles.all > Some(singles.tried)) {
+        lines.push("To try all single faults, raise --runs.".to_owned());
+    }
+    if controllers.recovered_late > 0 {
+        let cases = counted(controllers.recovered_late as u64, "case");
+        lines.push(format!("Not judged: {cases} with a late election. Expect the result some ticks later."));
+    }
+    if controllers.lost_command > 0 {
+        let cases = counted(controllers.lost_command as u64, "case");
+        lines.push(format!(
+            "Not judged: {cases} in which a fault made a docker command of the timeline fail."
+        ));
+    }
+    if controllers.lacks_rival {
+        lines.push("Not tried: a lost update. Add a docker command between two ticks, and expect that its effect stays.".to_owned());
     }
     lines
 }

@@ -1,5 +1,6 @@
 //! What `test` says about a run that has failed: each failed expectation with its cause, and the violated invariants.
-use reports::internal::{RunAnswer, failure_causes};
+use reports::internal::{CONTROLLER_LINES_MAX, RunAnswer, VerdictNotes, controllers_text, failure_causes};
+use reports::locale::Locale;
 use reports::{ExpectationStatus, Text, Tone, expectation_lines};
 use scenarios::Scenario;
 use scenarios::internal::WithoutRepetitions;
@@ -14,7 +15,9 @@ pub(super) fn failures(scenario: &Scenario, label: &str, outcome: &RunOutcome, h
     let mut failed = expectations(outcome);
     failed.retain(|expectation| expectation.verdict == ExpectationStatus::Failed);
     let mut text = Text::new();
-    if has_causes && !failed.is_empty() {
+    // The requests of controllers say more than the harm that has followed from them.
+    let logs = &VerdictNotes::of(&outcome.recording).controllers;
+    if has_causes && !failed.is_empty() && logs.is_empty() {
         let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
         let recorded = runner::run_for_story(scenario, options, &mut WithLatency(WithoutRepetitions));
         let info = describe(scenario, label);
@@ -29,9 +32,21 @@ pub(super) fn failures(scenario: &Scenario, label: &str, outcome: &RunOutcome, h
     } else {
         text.append(expectation_lines(&failed));
     }
+    if has_causes {
+        text.append(indented(controllers_text(logs, CONTROLLER_LINES_MAX, Locale::ENGLISH)));
+    }
     for violation in outcome.simulation.violations() {
         text.push(Tone::Bad, format!("  {violation}"));
         text.end_line();
     }
     text
+}
+
+fn indented(text: Text) -> Text {
+    let mut indented = Text::new();
+    for line in text.to_string().lines() {
+        indented.plain(format!("  {line}"));
+        indented.end_line();
+    }
+    indented
 }

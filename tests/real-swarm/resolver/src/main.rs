@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::process::ExitCode;
 
-use scenarios_core::internal::take_faults_of_leader;
+use scenarios_core::internal::{DeclaredController, take_faults_of_leader};
 use scenarios_core::{Scenario, ScenarioOptions, text_of};
 use serde_json::{Value, json};
 use sim_core::kernel::{SimDuration, SimTime};
@@ -68,6 +68,7 @@ fn script(text: &str, mut scenario: Scenario) -> Value {
     let mut refusals = Refusals::default();
     let of_leader = take_faults_of_leader(&mut scenario.setup, scenario.seed);
     let setup = &scenario.setup;
+    refusals.add_if(!DeclaredController::all(setup).is_empty(), "controllers");
     let commands = Commands::of(text, &scenario, &mut refusals);
     let expectations = scenario.expectations.iter().map(|expectation| expectations::json(expectation, setup));
     json!({

@@ -80,6 +80,38 @@ impl<'a> Interpreter<'a> {
         }
     }
 
+    /// The words for a request that has no [wording](Self::wording).
+    pub(super) fn other_words(&self) -> String {
+        let filters = Filters::of(self.request).unwrap_or_default();
+        match self.request.segments()[..] {
+            ["tasks"] if let Some(service) = filters.values("service").next() => {
+                format!("(waits for {})", self.name("services", service))
+            }
+            ["distribution", ref image @ .., "json"] => {
+                format!("manifest inspect {}", quote(&image.join("/")))
+            }
+            ["containers", name, action] => format!("{} {}", quote(action), self.name("containers", name)),
+            _ => self.unknown(),
+        }
+    }
+
+    /// The command with which another client changes a label of the service or node of the request. A job would run again.
+    pub(super) fn rival_change(&self) -> Option<String> {
+        const LABEL: &str = "--label-add changed-by=another-client";
+        match self.request.segments()[..] {
+            ["services", reference] | ["services", reference, "update"] => {
+                let service =
+                    self.engine?.service(reference).ok().filter(|service| !service.spec.mode.is_job())?;
+                Some(format!("service update --detach {LABEL} {}", quote(service.name())))
+            }
+            ["nodes", reference] | ["nodes", reference, "update"] => {
+                let node = self.engine?.node(reference).ok()?;
+                Some(format!("node update {LABEL} {}", self.name("nodes", &node.id.text(self.view.seed()))))
+            }
+            _ => None,
+        }
+    }
+
     fn read(&self, path: &[&str]) -> Option<Wording> {
         let (rank, words) = match *path {
             ["_ping"] | ["distribution" | "exec", ..] => return None,

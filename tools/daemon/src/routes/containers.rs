@@ -101,9 +101,14 @@ pub(super) fn prune(mut call: Call<'_>) -> Result<Reply, Response> {
 pub(super) fn remove(mut call: Call<'_>, reference: &str) -> Result<Reply, Response> {
     let container = call.engine()?.container(reference)?;
     let line = format!("{} {}", with_force("rm", call.request), objects::operand(reference));
+    let mut volumes: Vec<&str> =
+        container.mounts.iter().filter_map(|mount| mount.anonymous_volume()).collect();
+    volumes.retain(|_| call.request.is_set("v"));
+    if !volumes.is_empty() {
+        call.session("removing a container together with its volumes")?;
+    }
     let reply = call.send(&line, None, Success::Empty(204))?;
-    let volumes: Vec<&str> = container.mounts.iter().filter_map(|mount| mount.anonymous_volume()).collect();
-    if call.request.is_set("v") && !volumes.is_empty() && matches!(reply, Reply::Done(_)) {
+    if !volumes.is_empty() && matches!(reply, Reply::Done(_)) {
         return call.send(&format!("volume rm {}", volumes.join(" ")), None, Success::Empty(204));
     }
     Ok(reply)
@@ -140,7 +145,8 @@ pub(super) fn act(mut call: Call<'_>, reference: &str, action: &str) -> Result<R
             let more = request.json()?;
             let muted = muted_channel(request);
             let request = request.json()?;
-            Ok(Reply::Done(call.stubs().execs.create(&container?, request, more, muted)))
+            let execs = &mut call.session("`docker exec`")?.extra_mut().execs;
+            Ok(Reply::Done(execs.create(&container?, request, more, muted)))
         }
         "resize" => container.map(|_| Reply::Done(Response::empty(200))),
         "kill"
@@ -172,8 +178,10 @@ pub(super) fn start_exec(mut call: Call<'_>, id: &str) -> Result<Reply, Response
     let container = engine.container(&exec.container_id)?.id;
     let command = exec.command.clone();
     let overrides = exec.overrides.clone();
-    let (code, output) = call.state.run_inside(call.host, &container, &command, overrides);
-    call.stubs().execs.finish(id, code, output).map(Reply::Done)
+    let host = call.host;
+    let session = call.session("`docker exec`")?;
+    let (code, output) = session.run_inside(host, &container, &command, overrides);
+    session.extra_mut().execs.finish(id, code, output).map(Reply::Done)
 }
 
 fn matches(container: &Container, filters: &Filters) -> bool {

@@ -7,7 +7,7 @@ use sim_core::kernel::SimTime;
 use sim_core::model::HostId;
 use sim_core::{EngineQuery, EngineView, NetworkSummary, View};
 
-use super::State;
+use super::Backend;
 use crate::clock::Clock;
 use crate::container::Container;
 use crate::http::{Request, Response};
@@ -25,11 +25,11 @@ pub(super) struct Engine<'a> {
 
 impl<'a> Engine<'a> {
     /// Fails with status 503 while the engine is down.
-    pub(super) fn of(state: &'a State, host: HostId) -> Result<Self, Response> {
+    pub(super) fn of(state: &'a dyn Backend, host: HostId) -> Result<Self, Response> {
         let cluster = state.cluster();
         let view = cluster.simulation().view();
         let simulated = cluster.simulation().engine(host)?;
-        Ok(Engine { host, cluster, view, simulated, stubs: state.extra(), clock: state.clock() })
+        Ok(Engine { host, cluster, view, simulated, stubs: state.stubs(), clock: state.clock() })
     }
 
     /// The response of the simulated engine.

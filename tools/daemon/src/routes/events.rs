@@ -5,7 +5,7 @@ use sim_core::EngineEvent;
 use sim_core::model::HostId;
 use sim_core::model::image::ImageReference;
 
-use super::{Engine, State};
+use super::{Backend, Engine};
 use crate::clock::Clock;
 use crate::filters::{Filters, has_label};
 use crate::http::{Request, Response};
@@ -50,7 +50,7 @@ impl Events {
         Ok(events)
     }
 
-    pub(crate) fn poll(&mut self, state: &State, real_time: SimDuration) -> Option<String> {
+    pub(crate) fn poll(&mut self, state: &dyn Backend, real_time: SimDuration) -> Option<String> {
         // The stream ends with its engine.
         let engine = Engine::of(state, self.host).ok()?;
         let kept = engine.simulated.event_numbers();

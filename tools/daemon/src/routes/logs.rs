@@ -5,7 +5,7 @@ use sim_core::model::command::{ContainerCommand, LogMoment, LogOptions, LogPrefi
 use sim_core::model::details::{DockerError, ErrorReason, LogRecord, LogStream};
 use sim_core::model::{DockerCommand, HostId, NodeState, TaskId};
 
-use super::{Engine, Reply, State, task_id};
+use super::{Backend, Engine, Reply, task_id};
 use crate::http::{Channel, Request, Response, encode_output, stream_type};
 
 /// Logs that a client follows.
@@ -105,7 +105,7 @@ impl Logs {
         self.format.content_type
     }
 
-    pub(crate) fn poll(&mut self, state: &State, real_time: SimDuration) -> Option<Vec<u8>> {
+    pub(crate) fn poll(&mut self, state: &dyn Backend, real_time: SimDuration) -> Option<Vec<u8>> {
         if !self.backlog.is_empty() {
             return Some(std::mem::take(&mut self.backlog));
         }

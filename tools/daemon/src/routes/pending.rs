@@ -5,7 +5,7 @@ use sim_core::internal::local::{HostImage, Phase};
 use sim_core::model::details::CommandDetails;
 use sim_core::model::{HostId, TaskId};
 
-use super::{Call, Engine, ReadCache, Reply, State, images, is_read, read, volumes};
+use super::{Backend, Call, Engine, ReadCache, Reply, images, is_read, read, volumes};
 use crate::http::{Request, Response};
 use crate::session::{ANSWER_TIMEOUT, SentCommand, SessionError};
 
@@ -64,7 +64,8 @@ impl Call<'_> {
         success: Success,
     ) -> Result<Reply, Response> {
         let is_silent = self.state.cluster().simulation().view().is_silent(self.host);
-        let limit = if self.state.runs_on_demand && !is_silent { ANSWER_TIMEOUT } else { AT_ONCE };
+        let runs_on_demand = self.state.session().is_some_and(|session| session.runs_on_demand);
+        let limit = if runs_on_demand && !is_silent { ANSWER_TIMEOUT } else { AT_ONCE };
         self.send_within(line, input, success, limit)
     }
 
@@ -76,7 +77,7 @@ impl Call<'_> {
         success: Success,
         limit: SimDuration,
     ) -> Result<Reply, Response> {
-        let command = self.state.send_and_settle(self.host, line, input, limit);
+        let command = self.state.send(self.host, line, input, limit);
         let command = command.map_err(|SessionError(problem)| Response::error(400, &problem))?;
         let pending = Pending(Awaited::Answer(command, success));
         Ok(pending.result(self.state, self.host)?.map_or(Reply::Pending(pending), Reply::Done))
@@ -97,11 +98,11 @@ impl Pending {
         if let Awaited::Answer(command, _) = &self.0 { Some(command) } else { None }
     }
 
-    pub(crate) fn poll(&self, state: &State, host: HostId) -> Option<Response> {
+    pub(crate) fn poll(&self, state: &dyn Backend, host: HostId) -> Option<Response> {
         self.result(state, host).unwrap_or_else(Some)
     }
 
-    fn result(&self, state: &State, host: HostId) -> Result<Option<Response>, Response> {
+    fn result(&self, state: &dyn Backend, host: HostId) -> Result<Option<Response>, Response> {
         match &self.0 {
             Awaited::Exit(container, exits) => {
                 Ok(match state.cluster().simulation().host_view(host).standalone(*container) {
@@ -138,7 +139,7 @@ impl Success {
         &self,
         stdout: &str,
         details: &CommandDetails,
-        state: &State,
+        state: &dyn Backend,
         host: HostId,
     ) -> Result<Response, Response> {
         Ok(match (self, details.errors.first()) {
@@ -185,7 +186,7 @@ impl Success {
 }
 
 /// The response of an engine that has returned. It answers reads; writes and streams are lost.
-fn late_response(state: &State, host: HostId, request: &Request) -> Result<Response, Response> {
+fn late_response(state: &dyn Backend, host: HostId, request: &Request) -> Result<Response, Response> {
     if is_read(request)
         && let Reply::Done(response) =
             read(state, &mut ReadCache::default(), host, request, &request.segments())?

@@ -7,7 +7,7 @@ use sim_core::internal::local::Phase;
 use sim_core::model::{HostId, TaskId};
 
 use super::pending::{AT_ONCE, Success, exit_status};
-use super::{Call, Pending, Reply, State, containers, images};
+use super::{Call, Pending, Reply, Session, containers, images};
 use crate::container::Container;
 use crate::http::{Channel, Request, Response};
 use crate::session::{ANSWER_TIMEOUT, SessionError, words_of};
@@ -30,6 +30,7 @@ pub(super) fn create(mut call: Call<'_>) -> Result<Reply, Response> {
     let is_attached = request.json::<ContainerBehaviour>()?.attach_stdout;
     let flag =
         if lab::interprets(&spec.image, &words_of(&[spec.entrypoint.0, spec.cmd.0].concat()), is_attached) {
+            call.session("running such a program in a container")?;
             " --interpreted"
         } else {
             ""
@@ -55,11 +56,14 @@ pub(super) fn act(mut call: Call<'_>, container: &Container, action: &str) -> Re
         // Clients attach before they start a container, and this answer cannot wait. So the start is tried out.
         "attach" => {
             let host = call.host;
+            let session =
+                call.session("attaching to a container, as `docker run` does without `--detach`,")?;
             let task = container.task.id;
-            let output =
-                |state: &State| state.cluster().simulation().host_view(host).output(task).unwrap_or_default();
-            let before = if request.is_set("logs") { String::new() } else { output(call.state) };
-            let after = call.state.try_out(|state| {
+            let output = |state: &Session| {
+                state.cluster().simulation().host_view(host).output(task).unwrap_or_default()
+            };
+            let before = if request.is_set("logs") { String::new() } else { output(session) };
+            let after = session.try_out(|state| {
                 if !container.is_running()
                     && state.send(host, &format!("start {id}"), None, ANSWER_TIMEOUT).is_ok()
                 {
@@ -84,14 +88,20 @@ pub(super) fn start(mut call: Call<'_>, container: &Container, line: &str) -> Re
         .standalone
         .as_ref()
         .and_then(|standalone| docker_api::from_str::<ContainerBehaviour>(&standalone.spec.request).ok());
-    let is_awaited = call.state.runs_on_demand && sent.is_some_and(|sent| sent.attach_stdout);
-    run_program(call.state, call.host, container.task.id, if is_awaited { ANSWER_TIMEOUT } else { AT_ONCE })
+    let Some(session) = call.state.session() else { return Ok(reply) };
+    let is_awaited = session.runs_on_demand && sent.is_some_and(|sent| sent.attach_stdout);
+    run_program(session, call.host, container.task.id, if is_awaited { ANSWER_TIMEOUT } else { AT_ONCE })
         .map_err(|SessionError(problem)| Response::error(500, &problem))?;
     Ok(reply)
 }
 
 /// Lets the program of a container that has just started come to its end, unless that takes longer than `limit`.
-fn run_program(state: &mut State, host: HostId, id: TaskId, limit: SimDuration) -> Result<(), SessionError> {
+fn run_program(
+    state: &mut Session,
+    host: HostId,
+    id: TaskId,
+    limit: SimDuration,
+) -> Result<(), SessionError> {
     let simulation = state.cluster().simulation();
     let Some(standalone) = simulation.host_view(host).standalone(id).cloned() else { return Ok(()) };
     if standalone.spec.is_interpreted && standalone.runs() {

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use super::pending::Success;
 use super::{Call, Engine, Reply, validation, with_force};
 use crate::http::{Response, field_mut};
+use crate::session::parse_command;
 
 /// The parameters of an update that rotate a secret, each with its flag.
 const ROTATIONS: [(&str, &str); 3] = [
@@ -57,7 +58,7 @@ pub(super) fn join(mut call: Call<'_>) -> Result<Reply, Response> {
     let address =
         field_mut(&mut body, "AdvertiseAddr").and_then(|address| address.as_str()).unwrap_or_default();
     let advertising = format!("swarm join --advertise-addr {}{rest}", quote(address));
-    let parsed = call.state.parse(&advertising, None).ok();
+    let parsed = parse_command(call.state.cluster(), &advertising, None).ok();
     let adopted = parsed.and_then(|parsed| adopted_address(call.state.cluster(), call.host, &parsed.command));
     let line = if adopted.is_some() { advertising } else { format!("swarm join{rest}") };
     call.send(&line, None, Success::Empty(200))

@@ -10,7 +10,7 @@ use super::SessionState;
 /// Time passes in these steps.
 const STEP: SimDuration = SimDuration::from_secs(1);
 /// How long the docker client watches running tasks, unless their service has a monitor period.
-const DEFAULT_MONITOR: SimDuration = SimDuration::from_secs(5);
+pub(crate) const DEFAULT_MONITOR: SimDuration = SimDuration::from_secs(5);
 /// A client that repeats a request this often waits for the cluster to come to rest.
 const POLLING_FROM: u32 = 3;
 /// How much time passes for such a poll, at most.
@@ -131,7 +131,8 @@ fn is_at_rest(cluster: &Cluster) -> bool {
         && !store.tasks().any(|task| is_changing(task, cluster))
 }
 
-fn is_changing(task: &Task, cluster: &Cluster) -> bool {
+/// True if a task is starting, stopping or about to be removed.
+pub(crate) fn is_changing(task: &Task, cluster: &Cluster) -> bool {
     let state = task.status.state;
     let lacks_node = state == TaskState::Pending && !task.status.err.is_empty();
     let node = task.node.and_then(|node| cluster.objects().node(node));

@@ -1,15 +1,15 @@
 //! `docker`: the simulated client, and the wait for it to end.
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
-use std::net::Ipv4Addr;
+use std::net::{IpAddr, Ipv4Addr};
 
 use shell::internal::{call, with_environment};
-use sim_core::internal::local::LocalCommand;
+use sim_core::internal::local::{LocalCommand, Reach, Silence};
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{ExtendedCommand, ServiceCommand, StackCommand, SwarmCommand};
 use sim_core::model::details::ErrorKind;
 use sim_core::model::spec::ContainerOptions;
-use sim_core::model::{CommandId, DockerCommand, HostId};
+use sim_core::model::{CommandId, DockerCommand, HostId, TransportProtocol};
 use stacks::Client;
 
 use super::super::action::{ActionKind, DockerAction};
@@ -96,6 +96,13 @@ impl Job<'_> {
         let name =
             target.rsplit(['/', '@']).next().and_then(|rest| rest.split(':').next()).unwrap_or_default();
         let host = self.find_host(name).filter(|host| self.answers(*host));
+        if let Some(Silence::Dropped(from, to)) = host.and_then(|host| self.way_to_engine(host, &target)) {
+            self.fail(&format!(
+                "Cannot connect to the Docker daemon at {target}. Is the docker daemon running?"
+            ));
+            self.note_silence(Silence::Dropped(from, to));
+            return None;
+        }
         if host.is_none() {
             self.fail(&format!(
                 "Cannot connect to the Docker daemon at {target}. Is the docker daemon running?"
@@ -110,6 +117,17 @@ impl Job<'_> {
             self.note("shell-engine-port", &[("port", port)]);
         }
         host
+    }
+
+    /// Why no answer comes from the port with which a URL reaches the engine of a host, if none does.
+    fn way_to_engine(&self, host: HostId, url: &str) -> Option<Silence> {
+        let IpAddr::V4(address) = self.address_of(host) else { return None };
+        let usual = if url.starts_with("ssh:") { 22 } else { 2_375 };
+        let port = url.rsplit_once(':').and_then(|(_, port)| port.parse().ok()).unwrap_or(usual);
+        let Reach::Silent(silence) = self.probe(address, Some((TransportProtocol::Tcp, port))) else {
+            return None;
+        };
+        Some(silence)
     }
 
     fn docker_usage(&mut self, words: &[String]) -> u8 {

@@ -57,7 +57,13 @@ fn keys(file: &ExpectationFile) -> [Key; 39] {
         ("manager", text(&file.manager)),
         ("state", text(&file.state)),
         ("desired", text(&file.desired)),
-        ("node", file.node.as_ref().filter(|_| file.task.is_some()).map(TextOrList::at)),
+        (
+            "node",
+            file.node
+                .as_ref()
+                .filter(|_| file.task.is_some() || file.containers.is_some())
+                .map(TextOrList::at),
+        ),
         ("error", text(&file.error)),
         ("leader", state.and_then(|state| state.leader.as_ref()).map(TextOrList::at)),
         ("ready", state.and_then(|state| number(&state.ready))),
