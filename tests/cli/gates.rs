@@ -298,6 +298,32 @@ fn lasting_harm_fails_run_and_test_on_request_unless_an_expectation_names_it() {
 }
 
 #[test]
+fn harm_that_keeps_coming_back_is_listed_until_it_is_repaired() {
+    let images = "images:\n  flaky: { server: { errors: 3% } }\n  leaky: { exit: { after: 100s, code: 1 } }\n\
+                  \x20 task: { exit: { after: 20s, code: 0 } }\n";
+    let users = "- { at: 10s, traffic: { name: users, to: 's:80', through: [manager-1], rate: 5/s } }\n";
+    let cases = [
+        ("-p 80:80 flaky", users, "--image web", "the last requests of users have failed"),
+        ("leaky", "", "--image web", "tasks of s keep failing"),
+        ("--update-order start-first leaky", "", "--image web", "tasks of s keep failing"),
+        ("--mode replicated-job leaky", "", "--image task", "the work of s is not done"),
+    ];
+    for (service, traffic, repair, harm) in cases {
+        let repaired = format!("- {{ at: 560s, docker: service update -d {repair} s }}\n");
+        for seed in 0..3 {
+            let listed = |last: &str| {
+                let text = format!(
+                    "{HOSTS}{images}seed: {seed}\nuntil: 700s\ntimeline:\n\
+                     - {{ at: 0s, docker: service create -d --name s {service} }}\n{traffic}{last}"
+                );
+                texts(&json(&folder_with("recurring", &text), " --fail-on harm")["unexpected_harm"], "text")
+            };
+            assert_eq!((listed(""), listed(&repaired)), (vec![harm.to_owned()], Vec::new()), "{service}");
+        }
+    }
+}
+
+#[test]
 fn harm_that_is_over_or_intended_is_not_listed() {
     let scenario = format!(
         "{HOSTS}images:\n  task: {{ exit: {{ after: 2s, code: 0 }} }}\nuntil: 100s\ntimeline:\n\

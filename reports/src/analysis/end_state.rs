@@ -2,11 +2,11 @@
 //!
 //! It reads the same records as the answer, but no facts, so that `test` gets the same list as `run`.
 use sim_core::internal::measure::is_from_users;
-use sim_core::internal::obstacles::{GapEnd, UpdateOutcome};
+use sim_core::internal::obstacles::{GapEnd, Obstacle, UpdateOutcome};
 use sim_core::internal::{SortIndirect, replica};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::keys;
-use sim_core::model::{DataState, ServiceId, ServiceMode, UpdateState};
+use sim_core::model::{DataState, ServiceId, ServiceMode, TaskState, UpdateState};
 use sim_core::{Recording, View};
 
 use crate::analysis::anomalies::exits::leaves_stopped;
@@ -18,6 +18,9 @@ use crate::analysis::lasting::{Detail, HarmKind, LastingHarm};
 use crate::analysis::roles::{Role, Roles};
 use crate::analysis::setbacks::{Setback, SetbackKind, stuck_at};
 
+/// So many tasks of a replica have failed by themselves, one after the other, if it is in a crash loop.
+const FAILURES_OF_LOOP: u64 = 3;
+
 /// All lasting harm of a run that does not depend on its expectations, the most serious first.
 #[must_use]
 pub fn lasting_harms(recording: &Recording, view: View<'_>) -> Vec<LastingHarm> {
@@ -28,6 +31,7 @@ pub fn lasting_harms(recording: &Recording, view: View<'_>) -> Vec<LastingHarm> 
     harms.extend(setbacks.iter().filter_map(|setback| of_setback(setback, &roles, recording)));
     harms.extend(of_final_states(&roles, recording));
     harms.extend(never_restarted(&roles, recording, view));
+    harms.extend(slow_crash_loops(&roles, recording));
     harms.extend(failing_requests(&setbacks, recording, view));
     harms.sort_indirect_by_key(|harm| harm.kind);
     let mut known = SortedSet::new();
@@ -148,6 +152,44 @@ fn never_restarted(roles: &Roles, recording: &Recording, view: View<'_>) -> Vec<
                 SimTime::ZERO,
                 detail,
             ));
+        }
+    }
+    harms
+}
+
+/// Replicas whose tasks keep failing by themselves, although the run ends while the next one works: it is not yet twice as old as the last became.
+fn slow_crash_loops(roles: &Roles, recording: &Recording) -> Vec<LastingHarm> {
+    let (objects, mut harms) = (&recording.census, Vec::new());
+    let mut last_tasks = SortedMap::new();
+    for (task, entry) in objects.tasks() {
+        let Some(replica) = replica(task, objects) else { continue };
+        let is_at_work = entry.desired != TaskState::Remove && entry.ended.is_none() && !entry.removed;
+        let previous = last_tasks.get(&replica).map(|(_, previous, _)| *previous);
+        last_tasks.insert(replica, (previous, task, is_at_work));
+    }
+    let followed: SortedSet<_> = last_tasks
+        .values()
+        .filter_map(|(previous, _, is_at_work)| previous.filter(|_| *is_at_work))
+        .collect();
+    for (id, service) in objects.services().filter(|(_, service)| !service.removed) {
+        let mut streaks = SortedMap::new();
+        for gap in recording.obstacles().gaps(id) {
+            let Some(failure) = gap.failure.filter(|failure| failure.obstacle != Obstacle::Exits { code: 0 })
+            else {
+                streaks.remove(&gap.replica);
+                continue;
+            };
+            let (since, count) = streaks.entry(gap.replica).or_insert((gap.period.start, 0));
+            *count += gap.count.max(failure.count);
+            let is_due = failure.age.is_some_and(|age| recording.ended <= gap.period.end + age.times(2));
+            if *count >= FAILURES_OF_LOOP && is_due && followed.contains(&failure.task) {
+                let detail = if roles.get(&service.name) == Role::Serves {
+                    Detail::KeepsFailing
+                } else {
+                    Detail::WorkUndone
+                };
+                harms.push(LastingHarm::new(HarmKind::ShortOfSpec, &service.name, *since, detail));
+            }
         }
     }
     harms
