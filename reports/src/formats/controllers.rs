@@ -99,9 +99,9 @@ fn weight_of(request: &LoggedRequest) -> Weight {
     }
 }
 
-/// The indices of at most so many lines, in order. Among lines of one weight, those near the first interrupt stay.
+/// The indices of at most so many lines, in order. Among lines of one weight, those near the first of the most important stay.
 fn most_important(lines: &[Line], max: usize) -> Vec<usize> {
-    let centre = lines.iter().position(|line| line.weight == Weight::Interrupt).unwrap_or(0);
+    let centre = (0..lines.len()).min_by_key(|index| lines[*index].weight).unwrap_or(0);
     let mut indices: Vec<usize> = (0..lines.len()).collect();
     indices.sort_indirect_by_key(|index| (lines[*index].weight, index.abs_diff(centre)));
     indices.truncate(max);
