@@ -5554,6 +5554,7 @@ repair-token = deploy with credentials that do not expire, or log in and run `do
 repair-eviction = if nodes often go silent briefly, raise `--dispatcher-heartbeat` to more than half that time; real failures are then noticed later
 repair-data-mount = copy the data of { $service } first, as any update deletes it; then mount a named volume at the exact data path, and pin it or use shared storage
 obstacle-never-noticed = { $time } in which the managers did not notice the loss
+obstacle-dropped = { $time } Pending (the scheduler has dropped the task)
 incident-drained-all = all { $count } replicas of { $service } were on { $host }, and a drain stops them before their replacements start
 site-or = or
 site-assumed = { $need } (assumed)

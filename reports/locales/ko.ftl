@@ -5188,6 +5188,7 @@ repair-token = 만료되지 않는 자격 증명으로 배포하거나, 토큰�
 repair-eviction = 노드가 자주 잠깐씩 응답하지 않는다면 `--dispatcher-heartbeat` 값을 그 시간의 절반보다 길게 늘리세요. 대신 실제 장애도 더 늦게 감지됩니다
 repair-data-mount = 변경하면 태스크가 교체되어 데이터가 삭제되므로 먼저 { $service } 서비스의 현재 데이터를 복사하세요. 그 뒤 정확한 데이터 경로에 이름 있는 볼륨을 마운트하고 { $service } 서비스를 그 노드에 고정하거나 공유 스토리지를 쓰세요
 obstacle-never-noticed = 매니저가 손실을 감지하지 못한 { $time }
+obstacle-dropped = { $time } 동안 Pending (스케줄러가 태스크를 버림)
 incident-drained-all = { $service } 서비스의 레플리카 { $count }개가 모두 { $host } 노드에 있었고, 드레인은 대체 태스크가 시작되기 전에 이들을 중지함
 site-or = 또는
 site-assumed = { $need } (가정)

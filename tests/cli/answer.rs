@@ -216,5 +216,36 @@ until: 300s
 ";
     fs::write(folder.join("a.yaml"), scenario).expect("it can be written");
     let ran = run(&folder, &["run", "a.yaml", "--brief", "--no-advice", "--no-tie-check"]);
-    assert!(ran.stdout.contains("each run succeeded; 1 more task could not start (\"No"), "{ran:?}");
+    let words = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(words.contains("each run succeeded; 1 more task could not start (\"No"), "{ran:?}");
+    assert!(!ran.stdout.contains("was down"), "{ran:?}");
+}
+
+fn brief(name: &str, timeline: &str) -> String {
+    let folder = folder(&format!("answer-{name}"));
+    let text =
+        format!("name: {name}\ncluster: {{ managers: [m1], workers: [w1] }}\nuntil: 4m\ntimeline:{timeline}");
+    fs::write(folder.join("a.yaml"), text).expect("it can be written");
+    run(&folder, &["run", "a.yaml", "--brief", "--no-advice", "--no-tie-check"]).stdout
+}
+
+#[test]
+fn a_global_service_without_a_node_is_named() {
+    let answer = brief(
+        "nowhere",
+        "\n- { at: 0s, docker: service create -d --name agent --mode global --constraint node.labels.a==b app }",
+    );
+    assert!(answer.starts_with("nowhere: the global service agent ends without any task.\n"), "{answer}");
+}
+
+#[test]
+fn a_stranded_task_does_not_wait_for_a_node_that_is_back() {
+    let timeline = "
+- { at: 0s, docker: service create -d --name web --constraint node.hostname==w1 nginx }
+- { at: 30s, fault: { stop: w1, for: 70s } }
+- { at: 70s, docker: service update -d --label-add revision=2 web }
+- { at: 80s, docker: node update --label-add any=1 m1 }
+- { at: 150s, docker: service update -d --force web }";
+    let answer = brief("stranded", timeline);
+    assert!(answer.contains("s Pending (the") && !answer.contains("without a suitable"), "{answer}");
 }

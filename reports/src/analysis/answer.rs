@@ -15,7 +15,7 @@ use std::ops::Range;
 use sim_core::internal::obstacles::Recovery;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::command::{DockerCommand, StackCommand};
-use sim_core::model::{CommandId, NodeId, NodeState};
+use sim_core::model::{CommandId, NodeId, NodeState, ServiceMode};
 
 pub use self::claims::{Claim, ClaimSubject};
 pub(crate) use self::commands::CommandRun;
@@ -90,6 +90,8 @@ pub(crate) enum Lead<'a> {
         nodes: Vec<NodeId>,
         engines_run: bool,
     },
+    /// The name of a global service that ends without any task, not even one that has ended.
+    WithoutTasks(&'a str),
     /// No service is meant to keep running, or one that is no job has finished.
     Work(&'a WorkOutcome),
     Calm,
@@ -158,6 +160,14 @@ impl<'a> RunAnswer<'a> {
     pub(crate) fn lead(&self) -> Lead<'_> {
         if let Some(finding) = self.findings.first() {
             return Lead::Finding(finding);
+        }
+        let census = &self.run.recording.census;
+        let mut global =
+            census.services().filter(|(_, service)| !service.removed && service.mode == ServiceMode::Global);
+        if let Some((_, service)) =
+            global.find(|(id, _)| census.tasks().all(|(_, task)| task.service != Some(*id)))
+        {
+            return Lead::WithoutTasks(&service.name);
         }
         if let Some(recovery) = self.recoveries.first() {
             return Lead::Recovery(recovery);

@@ -118,15 +118,19 @@ impl Role {
     pub(crate) fn is_held_up_by(self, gap: &Gap) -> bool {
         let last = gap.last_obstacle().kind;
         let is_blocked = gap.end == GapEnd::Open && self.is_hindered_by(last) && !last.is_routine();
+        let waits = gap.intervals.iter().filter(|wait| self.is_hindered_by(wait.obstacle.kind()));
+        let hindered = waits.fold(SimDuration::ZERO, |sum, wait| sum + wait.time);
         match self {
             Role::Serves => true,
-            Role::RunsOnce => {
-                let waits = gap.intervals.iter().filter(|wait| self.is_hindered_by(wait.obstacle.kind()));
-                is_blocked || waits.fold(SimDuration::ZERO, |sum, wait| sum + wait.time) > SLACK
-            }
+            Role::RunsOnce => is_blocked || hindered > SLACK,
             Role::Periodic(schedule) => {
-                let is_late =
-                    gap.count == 1 && gap.period.end.since(gap.period.start) > schedule.delay + SLACK;
+                // One run that could not start is told with the other runs. The pauses around it are no outage.
+                let has_skipped_run = gap.end != GapEnd::Open
+                    && hindered <= SLACK
+                    && gap.period.end.since(gap.period.start) <= schedule.delay.times(2) + SLACK;
+                let is_late = gap.count == 1
+                    && !has_skipped_run
+                    && gap.period.end.since(gap.period.start) > schedule.delay + SLACK;
                 // What stands in the way during a pause may be gone when the next run is due.
                 is_late
                     || is_blocked

@@ -152,7 +152,11 @@ pub(crate) fn abstract_of(words: &AnswerWords<'_>) -> Vec<String> {
             sentences.extend((count > 0).then(|| say!(words.locale, "answer-more-findings", count)));
             sentences
         }
-        Lead::Recovery(_) | Lead::NoLeader { .. } | Lead::NodesDown { .. } | Lead::Work(_) => {
+        Lead::Recovery(_)
+        | Lead::NoLeader { .. }
+        | Lead::NodesDown { .. }
+        | Lead::WithoutTasks(_)
+        | Lead::Work(_) => {
             vec![words.capitalized(&words.lead())]
         }
         Lead::Calm => Vec::new(),

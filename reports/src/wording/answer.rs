@@ -153,6 +153,10 @@ impl<'a> AnswerWords<'a> {
                     self.list(nodes.iter().map(|node| self.recording.census.node_name(*node)));
                 say!(locale, "answer-still-marked-down", names, count, engines_run)
             }
+            Lead::WithoutTasks(name) => {
+                let clause = say!(locale, "lasting-no-task", name);
+                say!(locale, "answer-sentence", clause)
+            }
             Lead::Work(outcome) => outcome_sentence(outcome, locale),
             Lead::Calm if self.recording.census.services().next().is_none() => {
                 say!(locale, "answer-no-service")

@@ -148,12 +148,16 @@ pub(crate) fn segments(breakdown: &Breakdown, locale: Locale) -> Vec<Segment> {
     }
     let mut parts = Vec::new();
     for part in shown_parts(breakdown) {
-        let text =
-            say!(locale, &format!("obstacle-{}.time", part.kind.name()), time = tenths(part.time, locale));
-        let words = filter_name(part).map_or_else(
-            || text.clone(),
-            |filter| say!(locale, "obstacle-filter", text, filter = ruled_out(filter, locale)),
-        );
+        let time = tenths(part.time, locale);
+        let text = say!(locale, &format!("obstacle-{}.time", part.kind.name()), time = &*time);
+        let words = match filter_name(part) {
+            // Nobody has looked again, so a node may long have been suitable.
+            _ if matches!(part.obstacle, Obstacle::NoSuitableNode(refusal) if refusal.is_final) => {
+                say!(locale, "obstacle-dropped", time)
+            }
+            Some(filter) => say!(locale, "obstacle-filter", text, filter = ruled_out(filter, locale)),
+            None => text,
+        };
         parts.push(Segment { kind: part.kind, time: part.time, words });
     }
     parts

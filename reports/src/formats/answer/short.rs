@@ -198,6 +198,7 @@ fn subject_of_lead(answer: &RunAnswer<'_>) -> Option<String> {
         Lead::Recovery(recovery) => Some(recovery.service.clone()),
         Lead::NoLeader { .. } => Some("quorum".to_owned()),
         Lead::NodesDown { nodes, .. } => Some(answer.run.recording.census.node_name(nodes[0])),
+        Lead::WithoutTasks(service) => Some(service.to_owned()),
         Lead::Work(_) | Lead::Calm => None,
     }
 }
