@@ -121,7 +121,13 @@ fn entries(file: &str) -> Vec<(&str, &str)> {
         |at: &usize| file.as_bytes().get(*at).is_some_and(|byte| byte.is_ascii_alphabetic() || *byte == b'-');
     let lines = [0].into_iter().chain(file.match_indices('\n').map(|(at, _)| at + 1));
     let starts: Vec<usize> = lines.filter(begins).chain([file.len()]).collect();
-    starts.windows(2).map(|pair| &file[pair[0]..pair[1]]).map(|source| (identifier(source), source)).collect()
+    let mut entries = Vec::with_capacity(starts.len());
+    for pair in starts.windows(2) {
+        let source = &file[pair[0]..pair[1]];
+        let key_end = source.bytes().position(|byte| byte == b'=').unwrap_or(source.len());
+        entries.push((source[..key_end].trim_ascii_end(), source));
+    }
+    entries
 }
 
 /// The name that a text begins with.
