@@ -15,7 +15,10 @@ from pin_api import Json, documented
 # Where an item is defined, and its kind.
 Key = tuple[str, str]
 # The packages that define what the library exports.
-HOMES = "swarm-sim sim-core scenarios scenarios-core storms reports stacks docker-commands kubernetes side-by-side"
+HOMES = (
+    "swarm-sim sim-core scenarios scenarios-core storms reports stacks docker-api docker-commands kubernetes "
+    "side-by-side"
+)
 # Users name these through a dependency of their own.
 FOREIGN = {"alloc", "core", "proptest", "serde_json", "std"}
 
@@ -52,6 +55,18 @@ def used(crate: Json, item: Json) -> Iterator[Key]:
                 yield from used(crate, member)
 
 
+def exported(crate: Json, item: Json) -> Iterator[Key]:
+    """The members of a module, also those that it takes from a private one with `pub use module::*`."""
+    for member in (crate["index"][str(own)] for own in item["inner"].get("module", {}).get("items", [])):
+        if is_hidden(member):
+            continue
+        target = member["inner"].get("use", member)
+        if target.get("is_glob") and str(target["id"]) in crate["index"]:
+            yield from exported(crate, crate["index"][str(target["id"])])
+        else:
+            yield key_of(crate, target["id"])
+
+
 def main() -> int:
     packages = " ".join(f"-p {name}" for name in HOMES.split())
     crates = documented(Path(__file__).parents[2], f"{packages} --no-deps --no-default-features --features proptest")
@@ -63,9 +78,7 @@ def main() -> int:
             continue
         named.add(key)
         crate, item = items[key]
-        for member in (crate["index"][str(own)] for own in item["inner"].get("module", {}).get("items", [])):
-            if not is_hidden(member):
-                waiting.append(key_of(crate, member["inner"].get("use", member)["id"]))
+        waiting += exported(crate, item)
     for key in named:
         for own in used(*items[key]):
             if own not in named and own[0].split("::")[0] not in FOREIGN:
