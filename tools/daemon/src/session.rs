@@ -258,8 +258,9 @@ impl<Extra: Clone + Default> SessionState<Extra> {
     /// # Errors
     /// If the session has gone back to before the command. Its id may belong to another command by now.
     pub(crate) fn output(&self, command: &SentCommand) -> Result<Option<CommandOutput>, SessionError> {
-        let is_its_entry = |entry| command.entry.as_ref().is_some_and(|own| Arc::ptr_eq(entry, own));
-        if !self.branch.script.iter().rev().any(is_its_entry) {
+        let is_entry_of_command =
+            |entry| command.entry.as_ref().is_some_and(|sent_entry| Arc::ptr_eq(entry, sent_entry));
+        if !self.branch.script.iter().rev().any(is_entry_of_command) {
             return Err(SessionError("the cluster has gone back to a time before this request".to_owned()));
         }
         Ok(self.cluster().answer_to(command.id, command.at))

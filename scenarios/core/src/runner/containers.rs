@@ -9,11 +9,12 @@ use crate::words::{Words, words};
 
 pub(super) fn check(count: &ContainerCount, view: View<'_>) -> Check {
     let ContainerCount { label, hosts, alive } = count;
-    let (name, value) = label.split_once('=').map_or((&**label, None), |(name, value)| (name, Some(value)));
+    let (name, wanted_value) =
+        label.split_once('=').map_or((&**label, None), |(name, value)| (name, Some(value)));
     let (mut running, mut has_existed) = (0, false);
     for container in standalone_containers(view) {
-        let own = container.spec.task.container.labels.get(name);
-        if own.is_some_and(|own| value.is_none_or(|value| own == value)) {
+        let actual_value = container.spec.task.container.labels.get(name);
+        if actual_value.is_some_and(|actual_value| wanted_value.is_none_or(|wanted| actual_value == wanted)) {
             has_existed = true;
             running += u64::from(container.runs() && (hosts.is_empty() || hosts.contains(&container.host)));
         }

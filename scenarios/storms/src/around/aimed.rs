@@ -32,7 +32,7 @@ pub struct ControllerReport {
     pub lacks_rival: bool,
     /// The cases that were not judged, because the managers have recovered too late.
     pub recovered_late: usize,
-    /// Those in which a fault has defeated a command of the scenario.
+    /// The number of cases that were not judged, because a fault has made a docker command of the timeline fail.
     pub lost_command: usize,
 }
 

@@ -17,7 +17,7 @@ const HANDLING: SimDuration = millis(1);
 const CLIENT_START: SimDuration = millis(30);
 /// How long a client waits for a host that does not answer.
 const TIMEOUT: SimDuration = secs(30);
-/// The same for the ping with which the docker client begins.
+/// How long the docker client waits for the answer to its first ping.
 const HANDSHAKE_TIMEOUT: SimDuration = secs(2);
 /// How often a connection is tried again.
 const RETRY: SimDuration = secs(1);
