@@ -1319,8 +1319,6 @@ incident-not-found = { $because ->
   }
 incident-data = data of { $services } went missing or was damaged
 loss-at-worst = { $line } (with the worst timing of the polls that was tried)
-loss-keeps-data = { $service } keeps data, so running more of its tasks at once is not advised
-loss-can-write = { $service } can write to { $mount }, so running more of its tasks at once is not advised
 repair-drain = { $data ->
     [0] a drain ignores `start-first`, so first move { $service } off the node with `--constraint-add`
    *[other] a drain ignores `start-first`, so plan for a pause when you drain a node of { $service }
@@ -5208,6 +5206,7 @@ answer-unchecked-failures = { $count ->
    *[other] The docker commands in lines { $lines } failed, and no expectation checks that.
   }
 answer-details = Every event and docker's tables: --details
+answer-no-fault-tried = No fault was tried. `swarm-sim audit` finds what can break this stack.
 answer-details-long = All incidents, tables and assumptions: --details
 answer-ask-why = More about { $subject }:
 answer-problems = { $count ->
@@ -5689,6 +5688,7 @@ site-next = Next: { $costs }.
 site-damaged = Not in this figure: two tasks of { $service } wrote to the same files, which damaged the data.
 site-fix = Fix for { $fix }. With that, on the same failures: { $share }.
 site-fix-fails = Fix for { $fix }. That alone did not raise this figure: { $share } on the same failures.
+site-on-single-node = On a single node: { $share }. State your nodes with --managers and --workers.
 site-fix-untried = Fix for { $fix }. That was not tried on these failures.
 site-fix-application = Only the application can fix this: { $service } has data, so a second task needs replication in the program itself.
 site-fix-withheld = From `swarm-sim audit`: { $reason }

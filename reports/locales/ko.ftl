@@ -820,8 +820,6 @@ incident-not-found = { $because ->
   }
 incident-data = { $services } 서비스의 데이터 누락 또는 손상
 loss-at-worst = { $line } (시험한 폴링 시점 중 최악의 경우)
-loss-keeps-data = { $service } 서비스는 데이터를 보관하므로 태스크를 동시에 더 많이 실행하는 것은 권하지 않음
-loss-can-write = { $service } 서비스는 { $mount }에 쓸 수 있으므로 태스크를 동시에 더 많이 실행하는 것은 권하지 않음
 repair-drain = { $data ->
     [0] 드레인은 `start-first` 설정을 무시하므로 먼저 `--constraint-add` 옵션으로 { $service } 서비스를 다른 노드로 옮기세요
    *[other] 드레인은 `start-first` 설정을 무시하므로 { $service } 서비스의 노드를 드레인할 때는 중단 시간을 감안하세요
@@ -4899,6 +4897,7 @@ answer-more-lines = 그 밖의 { $count }줄은 --details 옵션으로 볼 수 �
 answer-more-failures = 그 밖에 충족되지 않은 기대 조건 { $count }개.
 answer-unchecked-failures = { $lines }행의 docker 명령이 실패했지만, 이를 확인하는 기대 조건이 없습니다.
 answer-details = 모든 이벤트와 도커의 표: --details
+answer-no-fault-tried = 장애는 시험하지 않았습니다. `swarm-sim audit` 명령이 이 스택을 망가뜨릴 수 있는 것을 찾아 줍니다.
 answer-details-long = 모든 사고, 표, 가정: --details
 answer-ask-why = { $subject } 자세히 보기:
 answer-problems = 문제 { $count }건
@@ -5327,6 +5326,7 @@ site-next = 그다음: { $costs }.
 site-damaged = 이 수치에 없는 것: { $service }의 두 태스크가 같은 파일에 써서 데이터가 손상되었습니다.
 site-fix = 해결책 - { $fix }. 같은 장애에서의 가용성: { $share }.
 site-fix-fails = 해결책 - { $fix }. 이것만으로는 수치가 오르지 않았습니다. 같은 장애에서의 가용성: { $share }.
+site-on-single-node = 노드가 하나일 때: { $share }. 실제 노드 수는 --managers와 --workers로 지정하세요.
 site-fix-untried = 해결책 - { $fix }. 이 장애로는 시험하지 않았습니다.
 site-fix-application = 애플리케이션만 해결할 수 있습니다. { $service }에는 데이터가 있어서, 두 번째 태스크를 두려면 프로그램 자체의 복제 기능이 필요합니다.
 site-fix-withheld = `swarm-sim audit`의 결과: { $reason }

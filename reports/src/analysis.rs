@@ -44,6 +44,7 @@ pub(crate) mod no_effect;
 pub(crate) mod open_obstacles;
 pub(crate) mod outcomes;
 pub(crate) mod places;
+pub(crate) mod profile;
 pub(crate) mod proxy_notices;
 pub(crate) mod raft;
 pub(crate) mod reachability;

@@ -77,18 +77,22 @@ pub mod internal {
     pub use crate::analysis::leadership::Leadership;
     pub use crate::analysis::load_files::{LoadSummary, LoadUnit};
     pub use crate::analysis::losses::{depends_on_polls, is_advised};
+    pub use crate::analysis::mounts::MountUse;
     pub use crate::analysis::places::{Place, Places};
+    pub use crate::analysis::profile::{
+        Answer, Clue, Danger, Data, Profile, Role, Schedule, Statement, Statements, Trait, Withheld,
+    };
     pub use crate::analysis::repairs::{
         ManualRepair, RepairEffect, RepairNote, RepairSubject, RepairVerdict,
     };
-    pub use crate::analysis::roles::{Role, Roles, Schedule};
+    pub use crate::analysis::roles::Roles;
     pub use crate::analysis::run::is_long_run;
     pub use crate::analysis::setbacks::{
         Setback, SetbackKind, has_exited_cleanly, lacks_nodes, token_expiry,
     };
     pub use crate::analysis::sites::availability::{SiteCost, SiteImpact, SiteMeter, SiteObstacle};
     pub use crate::analysis::sites::fixes::{SiteFix, SiteFixes};
-    pub use crate::analysis::sites::{Need, Site, SiteList, is_scratch, key_in_stack, must_last};
+    pub use crate::analysis::sites::{Need, Site, SiteList, key_in_stack, must_last};
     pub use crate::analysis::untested::{Untested, UntestedKind};
     pub use crate::analysis::verdict_notes::VerdictNotes;
     pub use crate::analysis::workload::{JobTimes, Utilization};

@@ -24,6 +24,7 @@ pub(crate) mod mounts;
 pub(crate) mod obstacles;
 pub(crate) mod pace;
 pub(crate) mod plural;
+mod profile;
 pub(crate) mod proxy_words;
 pub(crate) mod refusals;
 pub(crate) mod remarks;

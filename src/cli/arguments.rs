@@ -67,13 +67,13 @@ pub(crate) enum CliCommand {
     New(NewArguments),
     /// Run a scenario and show what happened, when and why
     Run(RunArguments),
-    /// Explain a task, service, node, command or traffic source
+    /// Explain a task, service, node or command in a simulated run
     Why(WhyArguments),
     /// Run scenarios and check their expectations
     Test(TestArguments),
     /// Run a scenario with many seeds and parameters, for statistics
     Sweep(SweepArguments),
-    /// List significant differences between two scenarios or settings
+    /// List significant differences between two scenarios, stacks or settings
     Compare(CompareArguments),
     /// Find how many hosts or zones a service can lose
     Survive(SurviveArguments),

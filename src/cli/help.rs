@@ -9,7 +9,7 @@ use clap::builder::{StyledStr, Styles};
 use clap::{Command, CommandFactory};
 use reports::internal::wrapped;
 
-pub(crate) use self::pages::{EXIT_CODES, Example, FIRST_EXAMPLES, GROUPS, Page};
+pub(crate) use self::pages::{EXIT_CODES, Example, FIRST_EXAMPLES, GROUPS, Page, QUESTIONS};
 use crate::arguments::Arguments;
 use crate::output;
 
@@ -27,8 +27,10 @@ pub(crate) fn command() -> Command {
     // Clap cannot put commands under several headings, so they are part of the template.
     let header = STYLES.get_header();
     let template = format!(
-        "{{about}}\n\n{{usage-heading}} {{usage}}\n\n{}{header}Options:{header:#}\n{{options}}{{after-help}}",
-        grouped_commands(&program)
+        "{{about}}\n\n{}\n{{usage-heading}} {{usage}}\n\n{}{}\n{header}Options:{header:#}\n{{options}}{{after-help}}",
+        questions(),
+        described_commands(&program),
+        named_commands()
     );
     program.help_template(template).after_help(program_end())
 }
@@ -43,15 +45,47 @@ pub(crate) fn about(command: &Command) -> String {
     command.get_about().map(StyledStr::to_string).unwrap_or_default()
 }
 
-fn grouped_commands(program: &Command) -> String {
+fn questions() -> String {
+    let literal = STYLES.get_literal();
+    let width = QUESTIONS.iter().map(|(question, _)| question.len()).max().unwrap_or_default();
+    let mut text = String::new();
+    for (question, line) in QUESTIONS {
+        let line = line.trim_start_matches(PROGRAM).trim_start();
+        let _ = writeln!(text, "  {question:width$}  {literal}{line}{literal:#}");
+    }
+    text
+}
+
+/// A line for each group whose commands are only named.
+fn named_commands() -> String {
     let header = STYLES.get_header();
     let literal = STYLES.get_literal();
+    let groups = || GROUPS.iter().filter(|group| !group.is_described);
+    let width = groups().map(|group| group.title.len()).max().unwrap_or_default();
+    let mut text = String::new();
+    for group in groups() {
+        let names: Vec<&str> = group.commands.iter().map(|page| page.command).collect();
+        let gap = " ".repeat(width - group.title.len());
+        let _ = writeln!(
+            text,
+            "{header}{}:{header:#}{gap}  {literal}{}{literal:#}",
+            group.title,
+            names.join(", ")
+        );
+    }
+    text
+}
+
+fn described_commands(program: &Command) -> String {
+    let header = STYLES.get_header();
+    let literal = STYLES.get_literal();
+    let groups = || GROUPS.iter().filter(|group| group.is_described);
     let name_width =
-        program.get_subcommands().map(|command| command.get_name().len()).max().unwrap_or_default();
+        groups().flat_map(|group| group.commands).map(|page| page.command.len()).max().unwrap_or_default();
     let indent = 2 + name_width + 2;
     let about_width = output::width().saturating_sub(indent);
     let mut text = String::new();
-    for group in GROUPS {
+    for group in groups() {
         let _ = writeln!(text, "{header}{}:{header:#}", group.title);
         for command in group.commands.iter().filter_map(|page| program.find_subcommand(page.command)) {
             let name = command.get_name();
@@ -143,7 +177,7 @@ mod tests {
                 assert!(commands(line).iter().any(|command| command == page.command), "{line}");
             }
         }
-        for (_, line) in FIRST_EXAMPLES {
+        for (_, line) in QUESTIONS.iter().chain(FIRST_EXAMPLES) {
             assert!(!commands(line).is_empty(), "{line}");
         }
     }

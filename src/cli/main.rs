@@ -24,6 +24,7 @@ mod source;
 mod terminal;
 mod ties;
 
+use std::path::Path;
 use std::process::ExitCode;
 
 use clap::FromArgMatches;
@@ -35,6 +36,9 @@ use crate::failure::CliError;
 /// The engine creates and drops many small objects, which this allocator does faster than that of most systems.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
+/// What people type who look for `audit`.
+const WORDS_FOR_CHECKING: [&str; 4] = ["check", "lint", "validate", "verify"];
 
 /// The result of a command that ran to its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -92,16 +96,32 @@ fn run() -> Result<ExitCode, CliError> {
 fn better_error(error: &clap::Error) -> Option<CliError> {
     let command = std::env::args_os().nth(1)?.into_string().ok()?;
     if error.kind() == ErrorKind::InvalidSubcommand {
-        let is_file = std::path::Path::new(&command).is_file()
-            || command.ends_with(".yaml")
-            || command.ends_with(".yml");
-        let is_scenario = is_file || scenarios::library::text(&command).is_some();
-        let problem = format!("unknown command `{command}`");
-        let help = format!("to run this scenario, write `swarm-sim run {}`", output::quoted(&command));
-        return is_scenario.then(|| CliError::refused(problem, help));
+        let help = command_for(&command)?;
+        return Some(CliError::refused(format!("unknown command `{command}`"), help));
     }
     let Some(ContextValue::Strings(arguments)) = error.get(ContextKind::InvalidArg) else { return None };
     let lacks_scenario = error.kind() == ErrorKind::MissingRequiredArgument
         && arguments.iter().any(|name| name == "<SCENARIO>");
     lacks_scenario.then(|| source::missing_scenario(&command))
+}
+
+/// Names the command that is meant by a word which is none: a file, a scenario of the library, or a word for checking.
+fn command_for(word: &str) -> Option<String> {
+    let is_file = |name: &str| Path::new(name).is_file() || name.ends_with(".yaml") || name.ends_with(".yml");
+    let to_audit = |file: &str| format!("to find what can break a stack, write `swarm-sim audit {file}`");
+    if WORDS_FOR_CHECKING.contains(&word) {
+        let file = std::env::args_os().nth(2).and_then(|name| name.into_string().ok());
+        return Some(match file.filter(|name| is_file(name)) {
+            Some(file) if source::is_stack_file_at(&file) => to_audit(&output::quoted(&file)),
+            Some(file) if Path::new(&file).is_file() => {
+                format!("to check this scenario, write `swarm-sim test {}`", output::quoted(&file))
+            }
+            _ => to_audit("docker-stack.yml") + "; `swarm-sim test` checks scenarios",
+        });
+    }
+    if source::is_stack_file_at(word) {
+        return Some(to_audit(&output::quoted(word)));
+    }
+    let is_scenario = is_file(word) || scenarios::library::text(word).is_some();
+    is_scenario.then(|| format!("to run this scenario, write `swarm-sim run {}`", output::quoted(word)))
 }

@@ -26,7 +26,9 @@ use stacks::{Client, FileError, StackFile};
 
 pub(crate) use self::env_files::{EnvFiles, Variables};
 pub(crate) use self::folder::scenarios_in;
-pub(crate) use self::input::{Input, check_not_pasted, import, parse_dump, parse_with_engine};
+pub(crate) use self::input::{
+    Input, check_not_pasted, import, is_stack_file_at, parse_dump, parse_with_engine,
+};
 pub(crate) use self::loader::{LoadedStack, Loader, client, read_files};
 pub(crate) use self::service_names::ServiceNames;
 pub(crate) use self::stack::{Destination, StackOptions, refusal};
@@ -38,6 +40,9 @@ use crate::{files, output, ties};
 
 /// Reads a file by its absolute path.
 type ReadFile = Arc<dyn Fn(&str) -> Result<Vec<u8>, FileError> + Send + Sync>;
+
+const ASSUMED_NODES: &str = "The nodes are assumed: state yours with --managers and --workers. \
+                             `swarm-sim audit` says what vanishes on a single node.";
 
 /// An unparsed scenario.
 #[derive(Clone)]
@@ -62,6 +67,8 @@ pub(crate) struct ScenarioSource {
     caveats: Vec<String>,
     /// True if the nodes of a stack file were given the labels or names that its constraints ask for.
     pub(crate) has_assumed_labels: bool,
+    /// True if the user has not said to how many nodes a stack file is deployed.
+    has_assumed_nodes: bool,
     /// The variables of its docker client. Only a stack file has any: scenario files set their own.
     variables: Variables,
     /// The variables that its text lacks, because they may be secret.
@@ -87,6 +94,7 @@ impl ScenarioSource {
             unknown: None,
             caveats: Vec::new(),
             has_assumed_labels: false,
+            has_assumed_nodes: false,
             variables: Variables::new(),
             withheld_variables: Vec::new(),
             files: Arc::new(files::read_referenced),
@@ -147,6 +155,11 @@ impl ScenarioSource {
         self.remark_on_unknown();
     }
 
+    /// True if the scenario only deploys a stack file, without any fault.
+    pub(crate) fn is_first_deployment(&self) -> bool {
+        self.is_stack && self.year.is_none()
+    }
+
     /// Says which values of a stack file are placeholders.
     pub(crate) fn remark_on_unknown(&self) {
         self.unknown.iter().for_each(|line| output::print_remark(line));
@@ -164,7 +177,8 @@ impl ScenarioSource {
 
     /// What is assumed about the nodes, images and variables of a stack file, a line for each.
     pub(crate) fn assumptions(&self, scenario: &Scenario) -> Vec<String> {
-        let mut all = sweeps::internal::assumption_lines(scenario, self.has_assumed_labels);
+        let mut all = Vec::from_iter(self.has_assumed_nodes.then(|| ASSUMED_NODES.to_owned()));
+        all.extend(sweeps::internal::assumption_lines(scenario, self.has_assumed_labels));
         all.extend(self.unknown.iter().chain(&self.caveats).cloned());
         if self.is_stack { all } else { Vec::new() }
     }

@@ -34,8 +34,8 @@ pub use {
     line::{
         FindHost, PastedCommand, PastedText, Surroundings, address_pool, check_shell, command_words,
         deploy_of_objects, host_names_of_first_line, ignored_flags, init_networking, next_words, no_command,
-        nth_node, parse_extended, parse_simulated, placeholder, split_prompt, stack_deploy, straightened,
-        typed_key, usage,
+        nth_node, parse_extended, parse_simulated, placeholder, split_prompt, stack_deploy, stack_refusal,
+        straightened, typed_key, usage,
     },
     parsed::ParsedCommand,
     replicas::ReplicaCount,

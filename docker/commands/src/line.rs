@@ -42,7 +42,7 @@ use self::image::ImageArgs;
 pub use self::node::nth_node;
 pub use self::pasted::{PastedCommand, PastedText, placeholder, straightened};
 pub use self::prompt::{host_names_of_first_line, split_prompt};
-pub use self::stack::{deploy_of_objects, stack_deploy};
+pub use self::stack::{deploy_of_objects, stack_deploy, stack_refusal};
 use self::surroundings::STANDARD_INPUT;
 pub use self::surroundings::Surroundings;
 pub use self::swarm::typed_key;

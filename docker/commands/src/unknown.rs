@@ -84,6 +84,13 @@ fn word_for(key: &str) -> String {
     MARK.chars().chain(letters).take(WORD_LENGTH).collect()
 }
 
+/// True if a text has something with the form of a made-up word. It is for those who lack the [`Unknown`] of the files.
+#[must_use]
+pub fn may_have_placeholder(text: &str) -> bool {
+    let is_word = |word: &str| word.bytes().all(|letter| letter.is_ascii_lowercase());
+    text.match_indices(MARK).any(|(start, _)| text.get(start..start + WORD_LENGTH).is_some_and(is_word))
+}
+
 impl Unknown {
     /// True if a value contains a placeholder. Nothing may be concluded from such a value.
     pub fn is_in(&self, text: &str) -> bool {

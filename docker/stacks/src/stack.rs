@@ -120,8 +120,7 @@ impl Stack {
     /// The words of a list in a service, which later files replace. Empty if no file has it.
     #[must_use]
     pub fn service_words(&self, service: &str, keys: &[&str]) -> Vec<String> {
-        let definitions = self.services().filter(|(name, _)| *name == service).map(|(_, node)| node);
-        last_words(definitions, keys)
+        last_words(self.definitions_of(service), keys)
     }
 
     /// The words of the list at a key path from the top of the files. Later files replace it. Empty if no file has it.
@@ -136,6 +135,35 @@ impl Stack {
     pub fn extension(&self, key: &str) -> serde_json::Map<String, serde_json::Value> {
         let entries = self.sources.iter().filter_map(|(_, root)| root.get(key)).flat_map(Node::entries);
         entries.map(|(key, node)| (key.text.clone(), to_json(node))).collect()
+    }
+
+    /// Like [`Self::extension`], for a table in a service.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn service_extension(&self, service: &str, key: &str) -> serde_json::Map<String, serde_json::Value> {
+        let tables = self.definitions_of(service).filter_map(|node| node.get(key));
+        tables.flat_map(Node::entries).map(|(key, node)| (key.text.clone(), to_json(node))).collect()
+    }
+
+    /// The source and the target of each mount of a service, as the files have them. Variables are not replaced.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn written_mounts(&self, service: &str) -> Vec<(&str, &str)> {
+        let mut mounts = Vec::new();
+        for item in self.definitions_of(service).filter_map(|node| node.get("volumes")).flat_map(Node::items)
+        {
+            let field = |key| item.get(key).and_then(Node::text);
+            let mount = match item.text() {
+                Some(line) => {
+                    line.split_once(':').and_then(|(source, rest)| Some((source, rest.split(':').next()?)))
+                }
+                None => field("source").zip(field("target")),
+            };
+            // A later file replaces the mount with the same target.
+            mounts.retain(|(_, earlier)| mount.is_none_or(|(_, target)| target != *earlier));
+            mounts.extend(mount);
+        }
+        mounts
     }
 
     /// True if the version of the files allows keys that begin with `x-` in a service.
@@ -168,6 +196,12 @@ impl Stack {
             && others.any(|(_, other)| {
                 other.env_file.iter().any(is_own_file) && other.environment.0.get(variable) == Some(value)
             })
+    }
+
+    /// The entry of a service in each file that has one.
+    fn definitions_of<'a>(&'a self, service: &str) -> impl Iterator<Item = &'a Node> + use<'a> {
+        let tables = self.sources.iter().filter_map(|(_, root)| root.get("services"));
+        Vec::from_iter(tables.filter_map(|services| services.get(service))).into_iter()
     }
 
     fn services(&self) -> impl Iterator<Item = (&str, &Node)> {

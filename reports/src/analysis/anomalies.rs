@@ -12,7 +12,7 @@ use std::ops::Range;
 
 use sim_core::internal::{Exception, SortIndirect};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
-use sim_core::model::{FactId, ServiceSpec};
+use sim_core::model::{FactId, ServiceSpec, Setup};
 use sim_core::{Recording, RestartRefusal};
 
 pub use self::idle::IdleReplicas;
@@ -24,6 +24,7 @@ pub use self::work::{CutOffWork, FailedWork};
 use crate::Run;
 use crate::analysis::lifetimes::Lifetimes;
 use crate::analysis::mounts::WritableMount;
+use crate::analysis::profile::Statement;
 use crate::analysis::roles::Roles;
 
 /// All equal cases of one kind of harm to one service.
@@ -74,7 +75,7 @@ impl Anomaly {
     pub fn all(run: &Run<'_>, roles: &Roles) -> Vec<Anomaly> {
         let lifetimes = Lifetimes::of(run.recording);
         let replicas = lifetimes.started_by_replica();
-        let mut cases = overlaps::cases(&replicas, &lifetimes, run.recording);
+        let mut cases = overlaps::cases(&replicas, &lifetimes, run);
         cases.extend(kills::cases(&lifetimes, roles, run));
         cases.extend(work::cut_off(&replicas, &lifetimes, roles, run));
         cases.extend(work::failed(roles, run.recording));
@@ -179,7 +180,10 @@ impl AnomalyKind {
     }
 }
 
-/// True if the tasks of a service can write to a mount, or their image keeps data.
-pub(crate) fn has_data(spec: &ServiceSpec, recording: &Recording) -> bool {
+/// True if the tasks of a service can write to a mount, or have kept data in the run. What a stack file states comes first.
+pub(crate) fn has_data(spec: &ServiceSpec, recording: &Recording, setup: &Setup) -> bool {
+    if let Some(data) = Statement::of(spec, setup).and_then(|stated| stated.data) {
+        return data.is_protected();
+    }
     WritableMount::of(spec).is_some() || recording.volumes().state_of(&spec.annotations.name).is_some()
 }

@@ -63,7 +63,7 @@ fn second_copies(recording: &Recording, view: View<'_>) -> Vec<LastingHarm> {
         let is_updating = matches!(entry.update, Some(UpdateState::Updating | UpdateState::RollbackStarted));
         let stored = view.store().and_then(|store| store.service(replica.0));
         let keeps_data = match stored {
-            Some(stored) => has_data(&stored.spec, recording),
+            Some(stored) => has_data(&stored.spec, recording, view.setup()),
             None => recording.volumes().state_of(&entry.name).is_some(),
         };
         if keeps_data && !is_updating {

@@ -1,4 +1,4 @@
-//! Whether a service serves, runs once or runs periodically. Every command takes that from here.
+//! Whether a service serves, runs once or runs periodically. This is the first part of its profile.
 //!
 //! Only a service without users can be meant to end. In doubt a service serves, so that its missing tasks count as harm.
 use std::ops::Range;
@@ -10,6 +10,9 @@ use sim_core::model::spec::{ContainerSpec, HealthConfig};
 use sim_core::model::{HostId, RestartCondition, ServiceSpec, Setup};
 use sim_core::{Recording, View};
 
+pub(crate) use crate::analysis::profile::Role;
+use crate::analysis::profile::{Clue, Schedule, Statement, Trait};
+
 /// With a shorter restart delay, a program that keeps exiting more likely fails to stay in the foreground.
 const DELAY_MIN: SimDuration = SimDuration::from_secs(10);
 /// A program that ends sooner than this may have done no work at all.
@@ -20,24 +23,6 @@ const DELAY_MIN_AT_ONCE: SimDuration = SimDuration::from_secs(30);
 const DELAYS_MAX: u64 = 10;
 /// Work that has to wait for longer than this, beyond its schedule, is kept from running.
 const SLACK: SimDuration = SimDuration::from_secs(60);
-
-/// What a service is for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Role {
-    /// Its tasks are meant to keep running.
-    Serves,
-    /// A job, or a program that is meant to end and is not restarted.
-    RunsOnce,
-    /// A program that exits with 0 and has a long restart delay, as a substitute for cron.
-    Periodic(Schedule),
-}
-
-/// How a service repeats its work.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Schedule {
-    /// Its restart delay.
-    pub delay: SimDuration,
-}
 
 /// The roles of the services of a run.
 #[derive(Clone, Debug, Default)]
@@ -67,11 +52,7 @@ impl Roles {
                 // The run has kept no facts.
                 specs.extend(view.store().and_then(|store| store.service(id)).map(|stored| &*stored.spec));
             }
-            let role = match specs.last() {
-                Some(spec) if spec.mode.is_job() => Role::RunsOnce,
-                Some(_) if !requested.contains(&service.name) => role_of_program(&specs, view.setup()),
-                Some(_) | None => Role::Serves,
-            };
+            let role = Role::of(&specs, requested.contains(&service.name), view.setup()).value;
             if role == Role::Serves {
                 continue;
             }
@@ -108,6 +89,24 @@ impl Roles {
 }
 
 impl Role {
+    /// The role of a service. `specs` has its versions, the present one last.
+    #[must_use]
+    pub fn of(specs: &[&ServiceSpec], gets_requests: bool, setup: &Setup) -> Trait<Role> {
+        let Some(spec) = specs.last() else { return Trait::new(Role::Serves, Clue::Default) };
+        if spec.mode.is_job() {
+            Trait::new(Role::RunsOnce, Clue::Job)
+        } else if let Some(role) = Statement::of(spec, setup).and_then(|stated| stated.role) {
+            Trait::new(role, Clue::Stated)
+        } else if spec.endpoint.as_ref().is_some_and(|endpoint| !endpoint.ports.is_empty()) {
+            Trait::new(Role::Serves, Clue::Port)
+        } else if gets_requests {
+            Trait::new(Role::Serves, Clue::Requests)
+        } else {
+            let role = role_of_program(specs, setup);
+            Trait::new(role, if role == Role::Serves { Clue::Default } else { Clue::ProgramEnds })
+        }
+    }
+
     /// True if a task has ended as its service intends.
     #[must_use]
     pub fn intends(self, failure: &TaskFailure) -> bool {
@@ -166,11 +165,10 @@ fn requested_services(recording: &Recording, setup: &Setup) -> SortedSet<String>
     names
 }
 
-/// The role of a service that is no job and gets no requests. `specs` has its versions, the present one last.
+/// The role of a service that is no job, and has neither ports nor requests. `specs` has its versions, the present one last.
 fn role_of_program(specs: &[&ServiceSpec], setup: &Setup) -> Role {
     let spec = specs[specs.len() - 1];
-    let has_ports = spec.endpoint.as_ref().is_some_and(|endpoint| !endpoint.ports.is_empty());
-    let Some(policy) = spec.task.restart.filter(|_| !has_ports) else { return Role::Serves };
+    let Some(policy) = spec.task.restart else { return Role::Serves };
     let Some(ends) = planned_ends(specs, setup) else { return Role::Serves };
     let longest_success = ends.iter().filter(|end| end.code == 0).map(|end| end.after).max();
     match (policy.condition, longest_success) {

@@ -3,14 +3,11 @@ pub(crate) mod availability;
 pub(crate) mod fixes;
 
 use sim_core::View;
-use sim_core::internal::unix_path;
 use sim_core::kernel::SortedSet;
 use sim_core::model::setup::UserData;
-use sim_core::model::spec::Mount;
 use sim_core::model::{DataCertainty, DataCopy, Setup};
 
-/// Folders of a container for sockets, caches and temporary files.
-const SCRATCH_FOLDERS: [&str; 5] = ["/run", "/var/run", "/tmp", "/var/tmp", "/var/cache"];
+use crate::analysis::mounts::MountUse;
 
 /// A host name behind a proxy, or a service that users reach directly. Services have their full names.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -83,12 +80,6 @@ impl SiteList {
     }
 }
 
-/// True if a mount holds nothing that has to last.
-#[must_use]
-pub fn is_scratch(mount: &Mount) -> bool {
-    SCRATCH_FOLDERS.iter().any(|folder| unix_path::is_within(&mount.target, folder))
-}
-
 /// True if the loss of a copy of a service's data matters. Beside a volume, a mounted folder more likely has settings or logs.
 #[must_use]
 pub fn must_last(view: View<'_>, service: &str, copy: &DataCopy, certainty: DataCertainty) -> bool {
@@ -97,7 +88,7 @@ pub fn must_last(view: View<'_>, service: &str, copy: &DataCopy, certainty: Data
     let is_likely = certainty >= DataCertainty::Likely
         || view.volumes().replicas_of(service).all(|replica| replica.certainty == certainty);
     certainty == DataCertainty::Declared
-        || is_likely && !mounts.any(|mount| mount.source == *copy.source && is_scratch(mount))
+        || is_likely && !mounts.any(|mount| mount.source == *copy.source && MountUse::is_expendable(mount))
 }
 
 /// The name of a service or a volume without that of its stack: `web` for `shop_web`.

@@ -11,19 +11,27 @@ pub use self::value::{AsValue, Value};
 /// A language with the texts of its files.
 struct Language {
     code: &'static str,
-    /// The main file, and that of the levels, which only `learn` and the page need.
-    files: [&'static str; 2],
+    /// The main file, and those that few runs need: of the levels, and of profiles.
+    files: [&'static str; 3],
 }
 
 /// English is the first.
 static LANGUAGES: [Language; 2] = [
     Language {
         code: "en",
-        files: [include_str!("../../locales/en.ftl"), include_str!("../../locales/levels/en.ftl")],
+        files: [
+            include_str!("../../locales/en.ftl"),
+            include_str!("../../locales/levels/en.ftl"),
+            include_str!("../../locales/profile/en.ftl"),
+        ],
     },
     Language {
         code: "ko",
-        files: [include_str!("../../locales/ko.ftl"), include_str!("../../locales/levels/ko.ftl")],
+        files: [
+            include_str!("../../locales/ko.ftl"),
+            include_str!("../../locales/levels/ko.ftl"),
+            include_str!("../../locales/profile/ko.ftl"),
+        ],
     },
 ];
 

@@ -2,20 +2,22 @@
 pub(crate) mod timeline;
 
 use std::mem::discriminant;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
-use sim_core::internal::{find_by_image, image_key};
+use reports::internal::{Profile, Withheld};
+use scenarios_core::profile::Profiles;
+use sim_core::internal::{created_services, find_by_image, image_key};
 use sim_core::kernel::{SimDuration, SortedMap};
 use sim_core::model::command::{
-    DockerCommand, ServiceCommand, ServiceCreate, SpecChange, StackCommand, StackDeploy,
+    ClientWait, DockerCommand, ServiceCommand, ServiceCreate, SpecChange, StackCommand, StackDeploy,
 };
 use sim_core::model::setup::{ImageProfile, ImageSetup, OnStop, Setup, Stimulus, Traffic};
 use sim_core::model::spec::ContainerSpec;
-use sim_core::model::{HostId, ObjectId, PublishMode, ServiceMode, ServiceSpec, TrafficId, UpdateOrder};
+use sim_core::model::{HostId, ObjectId, PublishMode, ServiceMode, ServiceSpec, TrafficId};
 
 use super::change::{Change, Setting, Syntax};
 use super::evidence::Evidence;
-use super::safety::{is_migration, is_proxy, keeps_data, must_run_once, names_database};
+use super::safety::{DataRisk, Situation, withheld};
 
 /// A set-up that is being edited to help one service.
 #[derive(Clone, Debug)]
@@ -41,6 +43,8 @@ pub struct Draft {
     pub(super) has_final_replicas: bool,
     /// Where the tasks of the service were in a run.
     pub(super) placement: Placement,
+    /// The profile of the service before any edit, once it is needed. None if nothing defines the service.
+    profile: OnceLock<Option<Profile>>,
 }
 
 /// What a run has shown about the nodes of a service.
@@ -67,6 +71,7 @@ impl Draft {
             overrules_commands: false,
             has_final_replicas: false,
             placement: Placement::default(),
+            profile: OnceLock::new(),
         }
     }
 
@@ -101,6 +106,16 @@ impl Draft {
         self
     }
 
+    /// Gives the service a profile that is derived already. Otherwise it follows from the set-up and the deployment.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_profile(mut self, profile: Option<&Profile>) -> Self {
+        if let Some(profile) = profile {
+            self.profile = OnceLock::from(Some(profile.clone()));
+        }
+        self
+    }
+
     /// The edited set-up, and the edited deployment of a plan.
     #[must_use]
     pub fn into_parts(self) -> (Setup, Option<StackDeploy>) {
@@ -122,7 +137,7 @@ impl Draft {
     /// Each complete definition of a service: by `service create`, through the API, or in a deployment of its stack.
     pub(super) fn definitions_of<'a>(&'a self, service: &'a str) -> impl Iterator<Item = &'a ServiceCreate> {
         let planned = self.planned.iter().flat_map(|deploy| &deploy.services);
-        let all = self.commands().flat_map(definitions).chain(planned);
+        let all = self.commands().flat_map(created_services).chain(planned);
         all.filter(move |create| create.spec.annotations.name == service)
     }
 
@@ -139,7 +154,7 @@ impl Draft {
     /// The definitions of all services of a scenario, including imported ones.
     pub(super) fn all_definitions(&self) -> impl Iterator<Item = &ServiceCreate> {
         let imported = self.setup.initial.existing.services.iter().map(|known| &known.create);
-        self.commands().flat_map(definitions).chain(imported)
+        self.commands().flat_map(created_services).chain(imported)
     }
 
     /// The container in the first definition of the service.
@@ -191,51 +206,39 @@ impl Draft {
     pub(super) fn syntax_of(&self, service: &str) -> Syntax {
         let deployments = self.commands().filter(|command| matches!(command, DockerCommand::Stack(_)));
         let is_in_stack =
-            deployments.flat_map(definitions).any(|create| create.spec.annotations.name == service);
+            deployments.flat_map(created_services).any(|create| create.spec.annotations.name == service);
         if is_in_stack { Syntax::StackFile } else { Syntax::Flags }
     }
 
-    /// True if the service has a writable volume or bind mount at any time, or an image that keeps data.
-    pub(super) fn writes_data(&self) -> bool {
-        self.versions().any(|spec| keeps_data(&self.setup, spec))
-    }
-
-    /// True if a new version may change data that the old one then misreads. Plans and audits know more about the databases
-    /// of other services, and check those themselves.
-    pub(super) fn may_migrate_data(&self) -> bool {
-        if self.specs().all(|spec| is_proxy(spec, &self.setup)) && self.specs().next().is_some() {
-            return false;
-        }
-        self.writes_data() || !self.is_plan() && self.may_reach_database()
-    }
-
-    fn may_reach_database(&self) -> bool {
-        let definitions =
-            self.all_definitions().filter(|create| create.spec.annotations.name == self.service);
-        let attached: Vec<_> =
-            definitions.flat_map(|create| &create.networks).map(|to| &to.network).collect();
-        let with_data = self.all_definitions().filter(|create| keeps_data(&self.setup, &create.spec));
-        with_data.flat_map(|create| &create.networks).any(|to| attached.contains(&&to.network))
-            || self.versions().any(|spec| is_migration(spec) || names_database(spec))
-    }
-
-    /// True if two of its tasks may get in each other's way at any time.
-    pub(super) fn must_run_once(&self) -> bool {
-        self.versions().any(|spec| must_run_once(spec, &self.setup))
-    }
-
-    /// True if it writes data, and may run two tasks for one node: through its replicas, or because it starts new tasks first.
-    pub(super) fn has_concurrent_writers(&self) -> bool {
-        let has_several_tasks = |spec: &ServiceSpec| {
-            !matches!(spec.mode, ServiceMode::Global | ServiceMode::Replicated { replicas: 0 | 1 })
+    /// The profile of the service. None if nothing defines it.
+    pub(super) fn profile(&self) -> Option<&Profile> {
+        let derive = || {
+            let unattached = |spec: &ServiceSpec| ServiceCreate {
+                spec: spec.clone(),
+                networks: Vec::new(),
+                wait: ClientWait::Detach,
+                resolve_image: false,
+            };
+            let earlier: Vec<ServiceCreate> = self.history.iter().map(unattached).collect();
+            let planned = self.planned.iter().flat_map(|deploy| &deploy.services);
+            Profiles::of_scenario(&self.setup, earlier.iter().chain(planned)).get(&self.service).cloned()
         };
-        self.writes_data() && (self.starts_first() || self.versions().any(has_several_tasks))
+        self.profile.get_or_init(derive).as_ref()
+    }
+
+    /// Why a change with this risk is not advised for the service as it is edited so far.
+    pub(super) fn withheld(&self, risk: DataRisk) -> Option<Withheld> {
+        let Evidence { may_leave_data, has_users, .. } = self.evidence;
+        withheld(
+            risk,
+            self.profile()?,
+            Situation { may_leave_data, has_users, ..Situation::of(self.versions()) },
+        )
     }
 
     /// True if its updates or rollbacks start new tasks first at any time.
     pub(super) fn starts_first(&self) -> bool {
-        let mut configs = self.versions().flat_map(|spec| spec.update.iter().chain(&spec.rollback));
-        configs.any(|config| config.order == UpdateOrder::StartFirst)
+        Situation::of(self.versions()).starts_first
     }
 
     /// The behaviour of the service's first image.
@@ -436,18 +439,6 @@ pub(super) fn commands_mut(setup: &mut Setup) -> impl Iterator<Item = &mut Docke
         commands.as_mut_slice()
     });
     commands.map(|command| Arc::make_mut(&mut command.command))
-}
-
-/// The services that a command defines completely.
-fn definitions(command: &DockerCommand) -> &[ServiceCreate] {
-    if let DockerCommand::Service(ServiceCommand::Create(create) | ServiceCommand::Replace(create)) = command
-    {
-        std::slice::from_ref(create)
-    } else if let DockerCommand::Stack(StackCommand::Deploy(deploy)) = command {
-        &deploy.services
-    } else {
-        &[]
-    }
 }
 
 fn definitions_mut(command: &mut DockerCommand) -> &mut [ServiceCreate] {

@@ -13,10 +13,12 @@ pub(crate) mod replicas;
 pub(crate) mod restarts;
 pub(crate) mod updates;
 
+use reports::internal::Withheld;
 use sim_core::model::Failure;
 
 use super::change::{Change, ServiceOption};
 use super::draft::Draft;
+pub(crate) use super::safety::DataRisk;
 
 /// All rules, the preferred ones first.
 pub static RULES: &[Rule] = &[
@@ -126,35 +128,14 @@ pub struct Rule {
     pub(super) is_for_clients: bool,
     /// True if it depends on the port or name that a source uses, so that each source needs a trial of its own.
     pub(super) is_per_source: bool,
+    /// True if it lets a program run again that has ended.
+    pub(super) repeats_program: bool,
     /// Its weight when fixes are ranked. Of two that help equally, the lighter one is preferred.
     pub(super) weight: usize,
     /// The message that says what a trial does not show, such as the price of the change.
     pub(super) caveat: Option<&'static str>,
     /// Edits the draft and describes the edit. Returns None if the precondition of the rule does not hold.
     edit: fn(&mut Draft) -> Option<Change>,
-}
-
-/// How advice can harm a service with a writable volume or bind mount. A trial only shows the harm if the image
-/// describes its data.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum DataRisk {
-    /// The advice cannot harm data.
-    None,
-    /// It removes what keeps two tasks off one node. That is a risk if two can run at once.
-    Colocation,
-    /// More tasks run, or are replaced, at once.
-    Concurrency,
-    /// The old version runs again, on data that the new one may have migrated.
-    Downgrade,
-    /// A task takes longer to count as started, or to stop. With `start-first`, two then have the data open for longer.
-    Overlap,
-    /// Tasks may run on other nodes, away from their data, or wait for a node.
-    Relocation,
-    /// A task starts that would not have, or not so soon. That is a risk if it can land on a node without its data.
-    Rescheduling,
-    /// A program is killed sooner, perhaps while it writes.
-    Interruption,
 }
 
 /// What goes wrong in a planned deployment.
@@ -203,24 +184,28 @@ impl Rule {
             prevents_delays: false,
             is_for_clients: false,
             is_per_source: false,
+            repeats_program: false,
             weight: 1,
             caveat: None,
             edit,
         }
     }
 
-    /// Edits a draft as its author would, and describes the edit. None if the rule does not apply or can harm data.
+    /// Edits a draft as its author would, and describes the edit. None if the rule does not apply, or may be unsafe.
     pub fn apply(&self, draft: &mut Draft) -> Option<Change> {
-        let may_leave_data = draft.evidence.may_leave_data && draft.writes_data();
-        let can_harm_data = match self.data_risk {
-            DataRisk::None => false,
-            DataRisk::Overlap => draft.writes_data() && draft.starts_first(),
-            DataRisk::Colocation => draft.has_concurrent_writers() || may_leave_data,
-            DataRisk::Concurrency => draft.writes_data() || draft.must_run_once(),
-            DataRisk::Downgrade => draft.may_migrate_data(),
-            DataRisk::Relocation | DataRisk::Interruption => draft.writes_data(),
-            DataRisk::Rescheduling => may_leave_data,
-        };
-        if can_harm_data { None } else { (self.edit)(draft) }
+        if self.withheld(draft).is_some() { None } else { (self.edit)(draft) }
+    }
+
+    /// Why it is not advised for the service of a draft. None if it may be tried.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn withheld(&self, draft: &Draft) -> Option<Withheld> {
+        self.risks().find_map(|risk| draft.withheld(risk))
+    }
+
+    /// All that it can do to a service.
+    #[doc(hidden)]
+    pub fn risks(&self) -> impl Iterator<Item = DataRisk> {
+        [self.data_risk].into_iter().chain(self.repeats_program.then_some(DataRisk::Repetition))
     }
 }

@@ -1,139 +1,113 @@
-//! What `run`, `plan` and `audit` must not advise. Where no run would show the harm, the rules go by names, and in doubt
-//! withhold advice.
-use reports::WritableMount;
-use scenarios_core::known_images;
-pub use scenarios_core::sites::has_socket;
-use scenarios_core::sites::name_in_stack;
-use sim_core::DataNote;
-use sim_core::metrics::ObjectIndex;
-use sim_core::model::setup::{SecondWriter, image_name};
-use sim_core::model::{DataEvent, RestartCondition, ServiceSpec, Setup};
+//! The one judge of advice. Where no run would show the harm, it goes by the profile of the service, and in doubt withholds.
+use reports::internal::{Answer, Danger, Data, Profile, Withheld};
+use scenarios_core::profile::data_of;
+use sim_core::model::{ServiceMode, ServiceSpec, Setup, UpdateOrder};
 
-/// Words in the name, image or command of a program that changes a schema.
-const MIGRATION_WORDS: [&str; 3] = ["migrate", "migration", "migrations"];
-/// Words in the name, image or command of a program that runs on a schedule.
-const SCHEDULER_WORDS: [&str; 7] = ["beat", "celerybeat", "cron", "crond", "cronjob", "scheduler", "ofelia"];
-/// Parts of the names of services and images whose program migrates, runs on a schedule, or keeps state in memory.
-const SINGLETON_PARTS: [&str; 17] = [
-    "redis",
-    "valkey",
-    "cache",
-    "mq",
-    "kafka",
-    "nats",
-    "sql",
-    "postgres",
-    "mongo",
-    "maria",
-    "elastic",
-    "etcd",
-    "zookeeper",
-    "cron",
-    "beat",
-    "schedul",
-    "migrat",
-];
-/// Words in the name of a variable or secret, or in a URL, that point to a database.
-const DATABASE_WORDS: [&str; 14] = [
-    "db",
-    "database",
-    "datasource",
-    "dsn",
-    "jdbc",
-    "sql",
-    "mysql",
-    "mariadb",
-    "postgres",
-    "postgresql",
-    "pghost",
-    "mongo",
-    "mongodb",
-    "connectionstrings",
-];
+/// How advice can harm a service with a writable volume or bind mount. A trial only shows the harm if the image
+/// describes its data.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum DataRisk {
+    /// The advice cannot harm data.
+    None,
+    /// It removes what keeps two tasks off one node. That is a risk if two can run at once.
+    Colocation,
+    /// More tasks run, or are replaced, at once.
+    Concurrency,
+    /// The old version runs again, on data that the new one may have migrated.
+    Downgrade,
+    /// A task takes longer to count as started, or to stop. With `start-first`, two then have the data open for longer.
+    Overlap,
+    /// Tasks may run on other nodes, away from their data, or wait for a node.
+    Relocation,
+    /// A task starts that would not have, or not so soon. That is a risk if it can land on a node without its data.
+    Rescheduling,
+    /// A program is killed sooner, perhaps while it writes.
+    Interruption,
+    /// A program runs again that would not have. That is a risk for a migration.
+    Repetition,
+}
 
-/// True if a service has a writable volume or bind mount, or an image that keeps data.
+/// How a service runs, as far as that decides whether a change is safe.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Situation {
+    /// True if an update or a rollback starts a task before it stops the old one.
+    pub starts_first: bool,
+    /// True if two of its replicas can meet on one node.
+    pub has_replicas: bool,
+    /// True if a further task could land on a node that lacks its data.
+    pub may_leave_data: bool,
+    /// True if a run or a dump shows that it answers requests.
+    pub has_users: bool,
+}
+
+impl Situation {
+    /// What the versions of a service show.
+    pub fn of<'a>(specs: impl IntoIterator<Item = &'a ServiceSpec>) -> Self {
+        let mut situation = Situation::default();
+        for spec in specs {
+            situation.starts_first |= spec
+                .update
+                .iter()
+                .chain(&spec.rollback)
+                .any(|config| config.order == UpdateOrder::StartFirst);
+            situation.has_replicas |=
+                !matches!(spec.mode, ServiceMode::Global | ServiceMode::Replicated { replicas: 0 | 1 });
+        }
+        situation
+    }
+}
+
+/// Why a change with this risk is not advised for a service. None if it may be tried.
+///
+/// Every change that `run`, `plan`, `audit` or `doctor` advises or writes passes through here, and so does [`Rule::apply`](crate::Rule::apply).
+#[must_use]
+pub fn withheld(risk: DataRisk, profile: &Profile, situation: Situation) -> Option<Withheld> {
+    let Profile { data, concurrent, migrates, users, .. } = profile;
+    let has_data = data.value.is_protected();
+    let for_data = || {
+        has_data.then(|| Withheld {
+            danger: Danger::Data,
+            clue: data.clue.clone(),
+            is_unclear: data.value == Data::Unclear,
+        })
+    };
+    let for_second_task = || {
+        (concurrent.value != Answer::Yes).then(|| Withheld {
+            danger: if has_data { Danger::Data } else { Danger::SecondTask },
+            clue: concurrent.clue.clone(),
+            is_unclear: concurrent.value == Answer::Unclear,
+        })
+    };
+    let for_migration = |danger| Withheld {
+        danger,
+        clue: migrates.clue.clone(),
+        is_unclear: migrates.value == Answer::Unclear,
+    };
+    let for_leaving_data = || for_data().filter(|_| situation.may_leave_data);
+    match risk {
+        DataRisk::None => None,
+        DataRisk::Concurrency => for_second_task(),
+        // Replicas without data run side by side anyway.
+        DataRisk::Overlap => {
+            for_second_task().filter(|_| situation.starts_first && (has_data || !situation.has_replicas))
+        }
+        DataRisk::Colocation => {
+            let can_meet = has_data && (situation.starts_first || situation.has_replicas);
+            for_second_task().filter(|_| can_meet).or_else(for_leaving_data)
+        }
+        DataRisk::Downgrade => (migrates.value != Answer::No).then(|| for_migration(Danger::Downgrade)),
+        DataRisk::Relocation | DataRisk::Interruption => for_data(),
+        DataRisk::Rescheduling => for_leaving_data(),
+        DataRisk::Repetition => {
+            let is_only_migration = profile.is_migration() && users.is_none() && !situation.has_users;
+            is_only_migration.then(|| for_migration(Danger::Repetition))
+        }
+    }
+}
+
+/// True if a service has a writable volume or bind mount that is more than configuration or logs, or an image that keeps data.
 #[must_use]
 pub fn keeps_data(setup: &Setup, spec: &ServiceSpec) -> bool {
-    let image = &spec.task.container.image;
-    WritableMount::of(spec).is_some()
-        || setup.extensions().data_of(image).is_some_and(|data| !data.paths.is_empty())
-        || known_images::of_reference(image).is_some_and(|known| known.keeps_data(spec))
-}
-
-/// Each note about data, with the name of the service whose task it concerns.
-pub fn data_notes<'a>(
-    notes: &'a [DataNote],
-    objects: &'a ObjectIndex,
-) -> impl Iterator<Item = (&'a str, &'a DataNote)> {
-    notes.iter().filter_map(|note| {
-        Some((objects.service(objects.task(note.fact.task)?.service?)?.name.as_str(), note))
-    })
-}
-
-/// True if a task starts without its data, cannot read it, or opens it beside another task that does not expect that.
-#[must_use]
-pub fn is_harm(note: &DataNote) -> bool {
-    let event = &note.fact.event;
-    event.left().is_some()
-        || matches!(event, DataEvent::Unreadable { .. })
-        || matches!(event, DataEvent::SecondWriter { outcome, .. } if *outcome != Some(SecondWriter::Shares))
-}
-
-/// True if two tasks of a service may get in each other's way: it is a job or a one-shot, or looks like a scheduler, a
-/// migration, a cache, a queue or a controller of the engine.
-#[must_use]
-pub fn must_run_once(spec: &ServiceSpec, setup: &Setup) -> bool {
-    // The host of a registry says nothing about the program: `docker.elastic.co/kibana/kibana`.
-    let image = image_name(&spec.task.container.image);
-    let repository =
-        image.split_once('/').filter(|(host, _)| host.contains('.')).map_or(image, |(_, path)| path);
-    let names = format!("{} {repository}", name_in_stack(spec)).to_lowercase();
-    let is_singleton = SINGLETON_PARTS.iter().any(|part| names.contains(part));
-    let is_proxy = setup
-        .extensions()
-        .proxy_of(&spec.task.container.image)
-        .is_some_and(|proxy| proxy.kind.reads_labels());
-    spec.mode.is_job()
-        || spec.task.restart.is_some_and(|policy| policy.condition == RestartCondition::None)
-        || is_migration(spec)
-        || is_named(spec, &SCHEDULER_WORDS)
-        || (is_singleton || has_socket(spec)) && !is_proxy
-}
-
-/// True for a reverse proxy. It has no schema, even if it keeps certificates or shares a network with a database.
-#[must_use]
-pub fn is_proxy(spec: &ServiceSpec, setup: &Setup) -> bool {
-    let image = &spec.task.container.image;
-    setup.extensions().proxy_of(image).is_some_and(|proxy| proxy.kind.reads_labels())
-        || known_images::of_reference(image)
-            .is_some_and(|known| ["traefik", "caddy", "haproxy"].contains(&known.name()))
-}
-
-/// True if a service looks as if it migrates a database when it starts.
-#[must_use]
-pub fn is_migration(spec: &ServiceSpec) -> bool {
-    is_named(spec, &MIGRATION_WORDS)
-}
-
-/// True if the environment, the command or the name of a secret or config of a service points to a database.
-#[must_use]
-pub fn names_database(spec: &ServiceSpec) -> bool {
-    let container = &spec.task.container;
-    let files = container.secrets.iter().chain(&container.configs).map(|file| &file.name);
-    let mut texts = container.env.iter().chain(files).chain(&container.command).chain(&container.args);
-    texts.any(|text| has_word(text, &DATABASE_WORDS))
-}
-
-/// True if the name, image or command of a service has one of these words.
-fn is_named(spec: &ServiceSpec, words: &[&str]) -> bool {
-    let container = &spec.task.container;
-    let mut texts = [&container.image].into_iter().chain(&container.command).chain(&container.args);
-    has_word(name_in_stack(spec), words) || texts.any(|text| has_word(text, words))
-}
-
-/// True if a text has one of these words, in any case.
-#[must_use]
-pub fn has_word(text: &str, words: &[&str]) -> bool {
-    let mut parts = text.split(|c: char| !c.is_ascii_alphabetic());
-    parts.any(|part| words.iter().any(|word| part.eq_ignore_ascii_case(word)))
+    data_of(spec, setup).value.is_protected()
 }

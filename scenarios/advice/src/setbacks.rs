@@ -7,28 +7,30 @@ mod effect;
 mod evidence;
 mod problems;
 
+use std::cell::OnceCell;
 use std::sync::Arc;
 
 use reports::internal::{
     Anomaly, RepairEffect, RepairNote, RepairSubject, RepairVerdict, Roles, Setback, depends_on_polls,
     is_long_run,
 };
-use reports::{LossCounts, Remedy, Run, ScenarioInfo};
+use reports::{LossCounts, Remedy};
 use scenarios_core::Scenario;
 use scenarios_core::internal::{Purpose, work};
+use scenarios_core::profile::Profiles;
 use scenarios_core::runner::RunOutcome;
 use sim_core::internal::Counterfactual;
 use sim_core::internal::obstacles::Obstacle;
-use sim_core::kernel::{SimTime, SortedMap};
+use sim_core::kernel::SortedMap;
 
 use self::anomalies::Findings;
 use self::effect::Goal;
-use crate::draft::Draft;
 use crate::evidence::Evidence;
 use crate::repairs::{AnomalyProblem, Problem, repairs_for};
 use crate::rules::{Rule, placement, restarts};
-use crate::trial::Trial;
+use crate::safety::{DataRisk, Situation, withheld};
 use crate::trial::baseline::Baseline;
+use crate::trial::{Trial, losses_of};
 
 /// A repair is run as written, and again with another timing.
 const RUNS_PER_TRIAL: usize = 2;
@@ -81,6 +83,7 @@ pub fn find_repairs(
         goals: Goal::all(&targets, &roles, recording).into(),
         anomalies: Arc::clone(&anomalies),
         baseline: None,
+        profiles: OnceCell::new(),
         trials_max: trials_max(outcome),
         tried: SortedMap::new(),
     };
@@ -120,6 +123,7 @@ struct RepairSearch<'a> {
     anomalies: Arc<[Anomaly]>,
     /// It is only made for the first trial.
     baseline: Option<Arc<Baseline>>,
+    profiles: OnceCell<Profiles>,
     trials_max: usize,
     /// The result of each change, by its description.
     tried: SortedMap<String, Option<RepairResult>>,
@@ -147,7 +151,7 @@ impl RepairSearch<'_> {
             });
             let is_over = matches!(problem, Problem::FailedUpdate(_)) && !self.goals[goal].is_lasting();
             if !is_settled && !is_over {
-                let has_data = self.has_data(&target.service, target.setback.period.end, problem);
+                let has_data = self.has_data(&target.service, problem);
                 // No trial has shown that the missing node would have room.
                 let list = if problem == Problem::MissingNode { &mut last_resorts } else { &mut remedies };
                 list.extend(untested(subject, &target.service, problem, has_data));
@@ -170,7 +174,7 @@ impl RepairSearch<'_> {
         let (service, outcome) = (&anomaly.service, self.outcome);
         match self.try_row(service, problem, goal, &|| anomalies::evidence(anomaly, outcome)) {
             Some((trial, effect)) => Some(self.tested(subject, &trial, effect)),
-            None => untested(subject, service, problem, self.has_data(service, anomaly.period.end, problem)),
+            None => untested(subject, service, problem, self.has_data(service, problem)),
         }
     }
 
@@ -218,7 +222,9 @@ impl RepairSearch<'_> {
     ) -> Option<Trial> {
         let services = self.targets.iter().map(|target| target.service.as_str());
         let services = services.chain(self.anomalies.iter().map(|anomaly| anomaly.service.as_str()));
-        let baseline = self.baseline.get_or_insert_with(|| Arc::new(Baseline::new(self.outcome, services)));
+        let baseline = self
+            .baseline
+            .get_or_insert_with(|| Arc::new(Baseline::new(self.scenario, self.outcome, services)));
         let mut trial = Trial::of_repair(self.scenario, service, rules, evidence, baseline)?;
         trial.may_end_differently = self.goals.get(goal).is_some_and(Goal::is_unsuccessful)
             || rules.iter().any(|rule| CHANGE_THE_END.contains(rule));
@@ -250,17 +256,16 @@ impl RepairSearch<'_> {
     }
 
     /// True if the sentence for a problem has to protect the data of the service.
-    fn has_data(&self, service: &str, until: SimTime, problem: Problem) -> bool {
-        let specs = self.outcome.recording.specs.until(service, until);
-        let draft = Draft::of_run(self.scenario.setup.clone(), service, specs.cloned().collect());
-        match problem {
-            Problem::FailedUpdate(_) | Problem::Obstacle(Obstacle::StrandedJob { .. }) => {
-                draft.may_migrate_data()
+    fn has_data(&self, service: &str, problem: Problem) -> bool {
+        let profile =
+            self.profiles.get_or_init(|| Profiles::of_scenario(&self.scenario.setup, [])).get(service);
+        let risk = match problem {
+            Problem::FailedUpdate(_)
+            | Problem::Obstacle(Obstacle::StrandedJob { .. })
+            | Problem::Anomaly(AnomalyProblem::UnfinishedWork | AnomalyProblem::FailedWork) => {
+                DataRisk::Downgrade
             }
-            Problem::Anomaly(AnomalyProblem::UnfinishedWork | AnomalyProblem::FailedWork) => {
-                draft.may_migrate_data()
-            }
-            Problem::Drain => draft.writes_data() || draft.must_run_once(),
+            Problem::Drain => DataRisk::Concurrency,
             Problem::Obstacle(_)
             | Problem::Anomaly(_)
             | Problem::StrandedTask
@@ -282,8 +287,9 @@ impl RepairSearch<'_> {
             | Problem::DataOfOtherVersion
             | Problem::MissingVariable
             | Problem::DataLeftBehind
-            | Problem::DataDestroyed => draft.writes_data(),
-        }
+            | Problem::DataDestroyed => DataRisk::Relocation,
+        };
+        profile.is_some_and(|profile| withheld(risk, profile, Situation::default()).is_some())
     }
 }
 
@@ -314,9 +320,7 @@ impl RepairTrial {
                 if first.removes_obstacle() && !second.removes_obstacle() { second } else { first }
             });
         }
-        let losses =
-            LossCounts::of(&Run::new(&ScenarioInfo::default(), &outcome.recording, &outcome.simulation));
-        Some(RepairResult { effects, losses: Some(losses) })
+        Some(RepairResult { effects, losses: Some(losses_of(&outcome)) })
     }
 
     fn effects(&self, outcome: &RunOutcome) -> Vec<Option<RepairEffect>> {

@@ -6,14 +6,14 @@ use std::borrow::Cow;
 use std::sync::Arc;
 
 use reports::internal::{FixAction, FixStep, Impact};
-use reports::{LossCounts, Remedy};
+use reports::{LossCounts, Remedy, Run, ScenarioInfo};
 use scenarios_core::Scenario;
 use scenarios_core::internal::{Purpose, WithoutRepetitions};
 use scenarios_core::runner::{RunObserver, RunOutcome};
 use sim_core::internal::measure::SeriesOptions;
 use sim_core::internal::{SortIndirect, fault_of};
 use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
-use sim_core::model::{Fact, Failure, ObjectId, TrafficId};
+use sim_core::model::{Fact, Failure, ObjectId, Setup, TrafficId};
 use sim_core::record::Keep;
 
 use self::baseline::{Baseline, requests};
@@ -106,14 +106,14 @@ pub fn search(scenario: &Scenario, outcome: &RunOutcome, measure: impl FnMut(&[T
 }
 
 /// Like [`search`], after `spent` runs of the budget have gone into repairs.
-pub fn search_after(
+pub(crate) fn search_after(
     spent: usize,
     scenario: &Scenario,
     outcome: &RunOutcome,
     measure: impl FnMut(&[Trial]) -> Vec<Option<u64>>,
 ) {
     let lost = losses(scenario, outcome);
-    let baseline = Arc::new(Baseline::new(outcome, lost.keys().copied()));
+    let baseline = Arc::new(Baseline::new(scenario, outcome, lost.keys().copied()));
     // Changes to the clients, which an operator often cannot make, are a subject of their own and are not combined.
     let owners: Vec<(&str, bool)> =
         lost.keys().flat_map(|service| [(*service, false), (service, true)]).collect();
@@ -245,7 +245,8 @@ impl Trial {
         baseline: &Arc<Baseline>,
     ) -> Option<Self> {
         let service = steps.first()?.service.clone();
-        let mut draft = Draft::of_run(scenario.setup.clone(), &service, baseline.specs[&service].clone());
+        let draft = Draft::of_run(scenario.setup.clone(), &service, baseline.specs[&service].clone());
+        let mut draft = draft.with_profile(baseline.profiles.get(&service));
         draft.evidence = evidence;
         draft.has_harmed_data = !baseline.data_harms.is_empty();
         draft.placement.clone_from(&baseline.placements[&service]);
@@ -349,10 +350,29 @@ impl Trial {
     #[doc(hidden)]
     #[must_use]
     pub fn unchanged(&self, scenario: &Scenario) -> Trial {
-        Trial {
-            scenario: Scenario { setup: scenario.setup.clone(), ..self.scenario.clone() },
-            ..self.clone()
-        }
+        self.with_setup(scenario.setup.clone())
+    }
+
+    fn with_setup(&self, setup: Setup) -> Trial {
+        Trial { scenario: Scenario { setup, ..self.scenario.clone() }, ..self.clone() }
+    }
+
+    /// True if it halves the harm of the first run with these `losses`, and saves nothing if the faults come a little later. A smaller
+    /// saving would be lost in the differences between the two timings.
+    pub(crate) fn helps_by_accident(&self, losses: &LossCounts) -> bool {
+        let baseline = &self.baseline;
+        let Some(setup) =
+            baseline.with_faults.as_ref().filter(|_| losses.harm(&baseline.losses) * 2 <= baseline.harm)
+        else {
+            return false;
+        };
+        let later_harm =
+            |trial: &Trial| Some(losses_of(&trial.run_with_other_timing()?).harm(&baseline.losses));
+        let unchanged =
+            *baseline.harm_with_later_faults.get_or_init(|| later_harm(&self.with_setup(setup.clone())));
+        unchanged.is_some_and(|unchanged| {
+            unchanged > 0 && later_harm(self).is_none_or(|changed| changed >= unchanged)
+        })
     }
 
     /// The changes in words, with the service that they concern.
@@ -366,11 +386,13 @@ impl Trial {
     /// the end, or to other services or clients.
     ///
     /// Behind a proxy, a change can save requests merely because a poll then comes at the right moment. So it is also run
-    /// with the polls at other times, and the run with the most failed and late requests counts.
+    /// with the polls at other times, and the run with the most failed and late requests counts. A change that only helps because
+    /// of the moment at which a fault strikes does not count either.
     #[must_use]
     pub fn run(&self) -> Option<RunOutcome> {
         let runs: Option<Vec<_>> = (0..self.run_count()).map(|number| self.run_number(number)).collect();
-        runs?.into_iter().rev().max_by_key(|outcome| requests(&outcome.recording.impact()).harmed())
+        let runs = runs.filter(|runs| !self.helps_by_accident(&losses_of(&runs[0])))?;
+        runs.into_iter().rev().max_by_key(|outcome| requests(&outcome.recording.impact()).harmed())
     }
 
     /// The number of runs that [`Trial::run`] makes.
@@ -407,6 +429,11 @@ impl Trial {
             && (!changes_clients || !baseline.holds_users_back(trial));
         counts.then_some(outcome)
     }
+}
+
+/// The lost requests of a run, in the form in which runs are compared.
+pub(crate) fn losses_of(outcome: &RunOutcome) -> LossCounts {
+    LossCounts::of(&Run::new(&ScenarioInfo::default(), &outcome.recording, &outcome.simulation))
 }
 
 /// Changes as a list: `A, B and C for web`. The service is named if `names_service` says so. If a change names a service of

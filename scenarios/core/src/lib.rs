@@ -7,6 +7,8 @@
 //! | play | `load`, with `lab` | the same, with all that its scripts did as ordinary entries of the timeline |
 //! | run | `runner`, with `cluster` | a recording, and a verdict for each expectation |
 
+#[doc(hidden)]
+pub mod calls;
 pub mod cluster;
 mod compat;
 mod controllers;
@@ -32,6 +34,8 @@ pub mod lessons;
 pub mod library;
 mod load;
 mod parse;
+#[doc(hidden)]
+pub mod profile;
 mod prompt;
 mod rare_failures;
 #[doc(hidden)]

@@ -3,7 +3,6 @@
 //! `ways` finds ports and routes, and `evidence` fills the graph of `dependencies`. A generated scenario has the result under its
 //! key `sites`, from which runs read it.
 #![expect(clippy::must_use_candidate, reason = "only the crates of this workspace call these functions")]
-pub mod calls;
 mod dependencies;
 mod evidence;
 mod hints;
@@ -18,10 +17,14 @@ use sim_core::model::{PublishMode, Setup};
 
 use self::dependencies::Dependencies;
 pub use self::hints::SiteHints;
-pub use self::roles::{has_socket, name_in_stack, runs_once};
 pub use self::ways::{
-    ASSUMED_PREFIX, Port, Route, Source, Way, is_assumed_proxy, label_proxy, published_ports, request_sources,
+    ASSUMED_PREFIX, Port, Route, Source, Way, is_assumed_proxy, published_ports, request_sources,
 };
+pub use crate::calls;
+pub use crate::profile::is_one_time as runs_once;
+use crate::profile::names::{asks_for_route, is_published};
+pub use crate::profile::names::{has_socket, label_proxy, name_in_stack};
+use crate::profile::{Clue, Data, data_of};
 
 /// The sites of some services.
 #[derive(Clone, Debug, Default)]
@@ -64,7 +67,9 @@ impl SiteModel {
         let mut with_data = SortedSet::new();
         for ServiceCreate { spec, .. } in &all {
             let name = &spec.annotations.name;
-            if hints.has_data.get(name).copied().unwrap_or_else(|| roles::has_lasting_data(spec, setup)) {
+            let data = data_of(spec, setup);
+            let is_listed = hints.has_data.get(name).copied().filter(|_| data.clue != Clue::Stated);
+            if is_listed.unwrap_or(data.value == Data::Lasting) {
                 with_data.insert(name);
             }
         }
@@ -207,9 +212,7 @@ fn find_sites(
     }
     let host_names: Vec<String> = sites.iter().map(|site| site.name.clone()).collect();
     // No request can be sent to a TCP router, to a pattern of host names, or through a proxy that is not known.
-    for create in services
-        .iter()
-        .filter(|create| roles::asks_for_route(&create.spec) && !roles::is_published(&create.spec))
+    for create in services.iter().filter(|create| asks_for_route(&create.spec) && !is_published(&create.spec))
     {
         let service = create.spec.annotations.name.clone();
         if routes.iter().all(|(routed, _)| **routed != service) {
@@ -231,7 +234,7 @@ fn find_sites(
         keys.insert(service.clone(), name_in_stack(spec));
         let is_only_stated =
             hints.is_site.contains_key(&service) && sites.iter().all(|site| site.service != service);
-        if roles::is_published(spec) && !routers.contains(&service) || is_only_stated {
+        if is_published(spec) && !routers.contains(&service) || is_only_stated {
             let name = published_ports(spec)
                 .first()
                 .map_or(name_in_stack(spec).to_owned(), |port| format!("port {}", port.published));

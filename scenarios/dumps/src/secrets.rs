@@ -24,8 +24,7 @@ pub use self::wrapped::is_wrapped_line;
 
 pub use crate::errors::HIDDEN;
 
-/// How the digest of a value begins in a dump.
-pub const DIGEST_START: &str = "(digest-";
+pub use scenarios_core::profile::DIGEST_START;
 
 /// A value that may be secret. It can be compared, but neither displayed nor serialized. Each of its methods but
 /// [`expose`](Secret::expose) returns only what may be printed of one kind of value.

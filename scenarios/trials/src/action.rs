@@ -15,6 +15,8 @@ pub enum Action {
     Stop(Vec<String>),
     /// These hosts or their engines are started again.
     Restart(Vec<String>),
+    /// The container of a task, such as `web.1`, is killed.
+    KillTask(String),
     /// A registry goes down, or comes back.
     Registry {
         /// Its host name.
@@ -68,7 +70,9 @@ impl Action {
                 let keys = fault.as_object().into_iter().flatten();
                 let keys: Vec<String> =
                     keys.map(|(key, value)| format!("{key}: {}", inline(value))).collect();
-                cluster.fault(&keys.join(", ")).expect("the caller names hosts or a registry of the cluster");
+                cluster
+                    .fault(&keys.join(", "))
+                    .expect("the caller names hosts, a task or a registry of the cluster");
             }
         }
         Ok(())
@@ -79,6 +83,7 @@ impl Action {
             Action::Crash(hosts) => Entry::Fault(json!({ "crash": hosts })),
             Action::Stop(hosts) => Entry::Fault(json!({ "stop": hosts })),
             Action::Restart(hosts) => Entry::Fault(json!({ "restart": hosts })),
+            Action::KillTask(task) => Entry::Fault(json!({ "kill_task": task })),
             Action::Registry { name, is_reachable } => {
                 Entry::Fault(json!({ "registry": name, "is": if *is_reachable { "well" } else { "away" } }))
             }

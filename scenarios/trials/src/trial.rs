@@ -105,6 +105,7 @@ impl Trial {
             Action::Restart(hosts) => self.down_hosts.retain(|host| !hosts.contains(host)),
             Action::Registry { is_reachable, .. } => self.is_registry_down = !is_reachable,
             Action::SetAvailability { .. }
+            | Action::KillTask(_)
             | Action::ForceUpdate(_)
             | Action::Release { .. }
             | Action::Command(_) => {}

@@ -50,6 +50,7 @@ static NONE: Extensions = Extensions {
     generated: UserData::EMPTY,
     load_files: UserData::EMPTY,
     sites: UserData::EMPTY,
+    stated_profiles: UserData::EMPTY,
     controllers: UserData::EMPTY,
     controller_programs: UserData::EMPTY,
     declared: UserData::EMPTY,

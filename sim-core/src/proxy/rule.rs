@@ -32,6 +32,16 @@ pub(super) enum Verdict {
 /// Gives a function and its arguments their meaning. None if they are invalid.
 pub(super) type Functions<'a> = &'a dyn Fn(&str, &[&str]) -> Option<Rule>;
 
+/// The host name that a proxy compares when users ask for what a rule has written: without a scheme, a port, a path or further names.
+fn host_of_request(written: &str) -> &str {
+    let address = written.split_once("://").map_or(written, |(_, address)| address).trim_start();
+    // The colons of an IPv6 address belong to it, and a template has blanks.
+    if address.matches(':').count() > 1 || address.contains('{') {
+        return written;
+    }
+    address.split([':', '/', ',', ' ']).next().filter(|host| !host.is_empty()).unwrap_or(written)
+}
+
 impl Rule {
     pub(super) fn judge(&self, url: &RequestUrl) -> Verdict {
         let known = |holds| if holds { Verdict::Yes } else { Verdict::No };
@@ -59,13 +69,49 @@ impl Rule {
         self.examples().into_iter().find(|url| !url.host.is_empty())
     }
 
-    /// Example URLs that match the rule. Their host is empty if it names none.
+    /// Example URLs that match the rule, or else that it was meant for and can never match. Their host is empty if it names none.
     pub(super) fn examples(&self) -> Vec<RequestUrl> {
+        let mut urls = self.candidates();
+        let matches = |url: &RequestUrl| self.judge(url) == Verdict::Yes;
+        if urls.iter().any(matches) || !self.has_host_conflict() {
+            urls.retain(matches);
+        }
+        urls
+    }
+
+    /// True if no request has a host name that the rule accepts.
+    fn has_host_conflict(&self) -> bool {
+        let admits_host = |url: &RequestUrl| url.host.is_empty() || self.admits_host(url);
+        !self.candidates().iter().any(admits_host) && !self.admits_other_hosts()
+    }
+
+    /// False if the `Host` conditions alone rule a request out.
+    fn admits_host(&self, url: &RequestUrl) -> bool {
+        match self {
+            Rule::Host(_) => self.judge(url) == Verdict::Yes,
+            Rule::All(rules) => rules.iter().all(|rule| rule.admits_host(url)),
+            Rule::Any(rules) => rules.iter().any(|rule| rule.admits_host(url)),
+            Rule::Always(_) | Rule::Path(_) | Rule::PathPrefix(_) | Rule::Unknown | Rule::Not(_) => true,
+        }
+    }
+
+    /// True if it may match a host name that it does not spell out.
+    fn admits_other_hosts(&self) -> bool {
+        match self {
+            Rule::Host(host) => host.starts_with('*'),
+            Rule::All(rules) => rules.iter().all(Rule::admits_other_hosts),
+            Rule::Any(rules) => rules.iter().any(Rule::admits_other_hosts),
+            Rule::Always(_) | Rule::Path(_) | Rule::PathPrefix(_) | Rule::Unknown | Rule::Not(_) => true,
+        }
+    }
+
+    /// Each of its host names with each of its paths.
+    fn candidates(&self) -> Vec<RequestUrl> {
         let (mut hosts, mut paths) = (Vec::new(), vec!["/"]);
         let mut pending = vec![self];
         while let Some(rule) = pending.pop() {
             match rule {
-                Rule::Host(host) if !host.starts_with('*') => hosts.push(host.as_str()),
+                Rule::Host(host) if !host.starts_with('*') => hosts.push(host_of_request(host)),
                 Rule::Path(path) | Rule::PathPrefix(path) => paths.push(path),
                 Rule::All(rules) | Rule::Any(rules) => pending.extend(rules.iter().rev()),
                 Rule::Host(_) | Rule::Always(_) | Rule::Unknown | Rule::Not(_) => {}
@@ -76,8 +122,7 @@ impl Rule {
         }
         hosts.truncate(EXAMPLE_PARTS_MAX);
         paths.truncate(EXAMPLE_PARTS_MAX);
-        let urls = hosts.iter().flat_map(|host| paths.iter().map(move |path| RequestUrl::new(host, path)));
-        urls.filter(|url| self.judge(url) == Verdict::Yes).collect()
+        hosts.iter().flat_map(|host| paths.iter().map(move |path| RequestUrl::new(host, path))).collect()
     }
 
     /// True if a part of it is not simulated.

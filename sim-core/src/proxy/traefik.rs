@@ -237,6 +237,7 @@ impl Proxy for Traefik {
 /// A function in the rule of a router. Only Traefik 2 takes lists of hosts and paths.
 fn matcher(name: &str, arguments: &[&str], takes_lists: bool) -> Option<Rule> {
     let rule_for = |argument: &&str| match name {
+        "host" | "hostheader" | "hostregexp" if !argument.is_ascii() => None,
         "host" | "hostheader" => (!argument.is_empty()).then(|| Rule::Host(argument.to_ascii_lowercase())),
         "path" | "pathprefix" if !argument.starts_with('/') => None,
         "path" | "pathprefix" if argument.contains('{') => Some(Rule::Unknown),

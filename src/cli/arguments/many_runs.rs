@@ -170,8 +170,8 @@ pub(crate) struct SizeArguments {
     /// Output format
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,
-    /// Mean time between failures of a host, in days
-    #[arg(long, value_name = "DAYS", default_value_t = 30.0, value_parser = days)]
+    /// Mean time between failures of a host, in days or as a time such as 30d
+    #[arg(long, visible_alias = "mtbf", value_name = "DAYS", default_value_t = 30.0, value_parser = days)]
     pub(crate) days: f64,
     #[command(flatten)]
     pub(crate) ties: TiesArgument,
@@ -202,6 +202,7 @@ fn replicas(text: &str) -> Result<Replicas, String> {
 }
 
 fn days(text: &str) -> Result<f64, String> {
-    let days = text.parse().ok().filter(|days| (1.0..=36_500.0).contains(days));
+    let of_time = || scenarios::units::duration(text).ok().map(|time| time.as_secs() as f64 / 86_400.0);
+    let days = text.parse().ok().or_else(of_time).filter(|days| (1.0..=36_500.0).contains(days));
     days.ok_or_else(|| "expected a number from 1 to 36500, such as 30".to_owned())
 }

@@ -54,7 +54,7 @@ fn program_page(program: &Command) -> String {
             roff.text([roman(help::about(command))]);
         }
     }
-    push_examples(&mut roff, help::FIRST_EXAMPLES);
+    push_examples(&mut roff, &[help::QUESTIONS, help::FIRST_EXAMPLES].concat());
     roff.control("SH", ["EXIT STATUS"]);
     for (code, meaning) in EXIT_CODES {
         roff.control("TP", []).text([bold(code.to_string())]).text([roman(meaning)]);

@@ -13,7 +13,7 @@ use reports::internal::{
 use reports::locale::Locale;
 use reports::{
     PageView, PlacementExplanation, RaftHistory, RaftView, Remedy, Run, ScenarioInfo, extended_trace_line,
-    perfetto_json, phrases, trace_header, trace_line,
+    perfetto_json, phrases, say, trace_header, trace_line,
 };
 use scenarios::kubernetes::{self, Comparison};
 use scenarios::reporting::{answer_input, finished_run};
@@ -148,6 +148,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
             explained_task,
             assumptions,
             site_fixes,
+            is_first_deployment: source.is_first_deployment(),
             year_assumptions: source.year.as_ref().map(|year| year.assumptions()).unwrap_or_default(),
         },
         files,
@@ -249,6 +250,7 @@ struct RunExtras {
     /// What the year of a stack or a dump rests on, and what helps its sites.
     year_assumptions: Vec<String>,
     site_fixes: SiteFixes,
+    is_first_deployment: bool,
 }
 
 /// Adds the remaining outputs to `files`, commits them, and prints the result.
@@ -327,7 +329,11 @@ fn story_text(
     extras: &RunExtras,
 ) -> reports::Text {
     let (run, RunExtras { ties, comparison, extended, .. }) = (answer.run(), extras);
-    let caveat = ties.line_in("", arguments.lang);
+    let mut caveat = ties.line_in("", arguments.lang);
+    if extras.is_first_deployment && extended.is_none() {
+        caveat.plain(say!(arguments.lang, "answer-no-fault-tried"));
+        caveat.end_line();
+    }
     let style = style(arguments);
     if short::is_wanted(arguments) {
         return short::text(&arguments.selection, answer, caveat, style);

@@ -41,6 +41,8 @@ struct Job {
     checks_ties: Option<String>,
     /// True if a failed expectation gets its cause, which takes a second run.
     explains_failures: bool,
+    /// True if the scenario only deploys a stack file.
+    is_first_deployment: bool,
 }
 
 /// The result of a run.
@@ -91,6 +93,11 @@ pub(crate) fn run(arguments: &TestArguments) -> Result<ExitStatus, CliError> {
         output::print_plain(&format!(
             "Harm that no expectation names remains in {runs}, which {effect} with --fail-on harm.\n"
         ))?;
+    }
+    if jobs.iter().any(|job| job.is_first_deployment) {
+        output::print_plain(
+            "No fault was tried on a stack file. `swarm-sim audit` finds what can break it.\n",
+        )?;
     }
     output::print(&summary(finished.len(), failed))?;
     Ok(if failed == 0 { ExitStatus::Passed } else { ExitStatus::Failed })
@@ -149,6 +156,7 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
                 folder: folder.clone(),
                 checks_ties: checks_ties.then(|| words.join(" ")),
                 explains_failures: seeds.len() == 1,
+                is_first_deployment: source.is_first_deployment(),
             });
         }
     }

@@ -7,6 +7,16 @@ pub(crate) type Example = (&'static str, &'static str);
 pub(crate) struct Group {
     pub(crate) title: &'static str,
     pub(crate) commands: &'static [Page],
+    /// True if the help of the program describes each command. Otherwise it only names them.
+    pub(crate) is_described: bool,
+}
+
+const fn described(title: &'static str, commands: &'static [Page]) -> Group {
+    Group { title, commands, is_described: true }
+}
+
+const fn named(title: &'static str, commands: &'static [Page]) -> Group {
+    Group { title, commands, is_described: false }
 }
 
 /// What the help of a command has beyond its arguments.
@@ -30,27 +40,31 @@ pub(crate) const EXIT_CODES: [(u8, &str); 5] = [
     (130, "Interrupted"),
 ];
 
+/// The questions with which the help begins, each with the command that answers it.
+pub(crate) const QUESTIONS: &[Example] = &[
+    ("What can break my stack?", "swarm-sim audit stack.yml"),
+    ("What will this change do?", "swarm-sim plan stack.yml --was git:main --fail-on new"),
+    ("How available is it?", "swarm-sim run stack.yml --mtbf 30d"),
+    ("What is wrong now?", "swarm-sim doctor"),
+];
+
 /// The examples in the help of the program itself.
 pub(crate) const FIRST_EXAMPLES: &[Example] = &[
     ("Read how a cluster repairs itself, with live figures", "swarm-sim open reconciliation"),
     ("See what happens when a worker loses power", "swarm-sim run worker-failure"),
     ("Begin a scenario of your own", "swarm-sim new > first.yaml"),
-    ("Simulate the deployment of your stack file", "swarm-sim run docker-stack.yml"),
 ];
 
 /// All commands, in the order of the help.
 pub(crate) const GROUPS: &[Group] = &[
-    Group { title: "Learn", commands: &[LEARN, SHELL, LIST, OPEN] },
-    Group { title: "Simulate", commands: &[NEW, RUN, WHY, TEST] },
-    Group { title: "Measure over many runs", commands: &[SWEEP, COMPARE] },
-    Group {
-        title: "Check your cluster: now, this change, and what could happen",
-        commands: &[DOCTOR, PLAN, AUDIT],
-    },
-    Group { title: "Follow up on an audit", commands: &[STORM, SURVIVE, SIZE] },
-    Group { title: "Connect your cluster and tools", commands: &[DUMP, IMPORT, SERVE, CTL] },
-    Group { title: "Set up your shell and editor", commands: &[COMPLETIONS, MAN, SCHEMA] },
-    Group { title: "Develop the simulator", commands: &[CONFORM] },
+    described("Check your stack or cluster", &[AUDIT, PLAN, DOCTOR]),
+    described("Learn", &[LEARN, SHELL, LIST, OPEN]),
+    described("Simulate", &[NEW, RUN, WHY, TEST]),
+    named("Measure over many runs", &[SWEEP, COMPARE]),
+    named("Follow up on an audit", &[STORM, SURVIVE, SIZE]),
+    named("Connect your cluster and tools", &[DUMP, IMPORT, SERVE, CTL]),
+    named("Set up your shell and editor", &[COMPLETIONS, MAN, SCHEMA]),
+    named("Develop the simulator", &[CONFORM]),
 ];
 
 const LEARN: Page = page(
@@ -207,6 +221,7 @@ const DOCTOR: Page = page(
 const AUDIT: Page = page(
     "audit",
     &[
+        ("Find what can break a stack", "swarm-sim audit docker-stack.yml"),
         ("Audit the cluster that docker is connected to", "swarm-sim dump | swarm-sim audit -"),
         ("Audit a stack on three assumed nodes", "swarm-sim audit docker-stack.yml --managers 1 --workers 2"),
         (

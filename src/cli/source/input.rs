@@ -178,6 +178,11 @@ pub(super) fn recognize(name: &str, must_be_stack: bool) -> Result<Contents, Cli
     })
 }
 
+/// True if this is a regular file that is recognized as a stack file.
+pub(crate) fn is_stack_file_at(name: &str) -> bool {
+    Path::new(name).is_file() && read(name, false).is_ok_and(|bytes| is_stack_file(&bytes))
+}
+
 fn read(name: &str, must_be_stack: bool) -> Result<Vec<u8>, CliError> {
     if must_be_stack {
         return read_input(name, &limits::STACK_FILE);

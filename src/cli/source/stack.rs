@@ -92,6 +92,7 @@ pub(super) fn first_deployment(
         text,
         known_images,
         has_assumed_labels,
+        has_assumed_nodes,
         unset_variables,
         ignored_keys,
         assumed_sharing,
@@ -106,6 +107,7 @@ pub(super) fn first_deployment(
         unknown: unset_variables,
         caveats: assumed_sharing.into_iter().chain(assumed_proxies).chain(ignored_keys).collect(),
         has_assumed_labels,
+        has_assumed_nodes,
         variables: stack.variables.clone(),
         withheld_variables: saved.map(|saved| saved.withheld).unwrap_or_default(),
         ..ScenarioSource::new(label, Some(first_file.into()), text.into_bytes())

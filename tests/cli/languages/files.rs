@@ -27,12 +27,15 @@ fn identifier(text: &str) -> &str {
     text.split(|c: char| !c.is_ascii_alphanumeric() && c != '-' && c != '_').next().unwrap_or_default()
 }
 
-/// The messages of the program, of the levels and of the essay.
-fn sources(locale: Locale) -> [String; 3] {
-    ["reports/locales", "reports/locales/levels", "reports/locales/essay"].map(|folder| {
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder).join(format!("{}.ftl", locale.code()));
-        fs::read_to_string(file).expect("the language has its file")
-    })
+/// The messages of the program, of the levels, of profiles and of the essay.
+fn sources(locale: Locale) -> [String; 4] {
+    ["reports/locales", "reports/locales/levels", "reports/locales/profile", "reports/locales/essay"].map(
+        |folder| {
+            let file =
+                Path::new(env!("CARGO_MANIFEST_DIR")).join(folder).join(format!("{}.ftl", locale.code()));
+            fs::read_to_string(file).expect("the language has its file")
+        },
+    )
 }
 
 /// All messages of a language. Any syntax error fails the test.

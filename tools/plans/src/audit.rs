@@ -16,6 +16,7 @@ mod harm;
 mod leader;
 mod model;
 mod placement;
+mod profiles;
 mod promotion;
 mod remedy;
 mod room;
@@ -25,12 +26,14 @@ mod seeds;
 mod service;
 mod settings;
 mod sharing;
+mod single_node;
 mod site;
 mod stack_files;
 mod start;
 mod summary;
 mod together;
 mod trial;
+mod warnings;
 mod wording;
 pub(crate) mod year;
 
@@ -40,11 +43,13 @@ use scenarios::known_images::ImagesFile;
 use scenarios::sites::SiteList;
 use sim_core::internal::obstacles::{Breakdown, ObstacleKind};
 use sim_core::kernel::{SimDuration, SortedSet};
-use stacks::{Client, StackFile};
+use stacks::{Client, Location, StackFile};
 
 use self::events::{Event, Kind};
 use self::harm::{Case, Harm, Length};
 use self::model::Model;
+pub(crate) use self::profiles::ProfileText;
+pub(crate) use self::single_node::SingleNode;
 use self::trial::Outcome;
 use crate::error::PlanError;
 use crate::findings::Level;
@@ -149,6 +154,23 @@ pub struct Audit {
     pub(crate) load_balancer: Option<String>,
     /// The caveats about keys and codes in the files that have no effect. No format leaves them out.
     pub(crate) mistakes: Vec<String>,
+    /// The profile of each service.
+    pub(crate) profiles: Vec<ProfileText>,
+    /// What a single node changes. None if the user has named a cluster.
+    pub(crate) single_node: Option<SingleNode>,
+}
+
+/// What a risk comes with that no setting avoids.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Inherent {
+    /// Nothing runs while the only node is down.
+    OnlyNode,
+    /// A bad release interrupts a service with data.
+    ReleaseWithData,
+    /// A cache starts empty.
+    LostCache,
+    /// Some requests go to a lost replica until that is noticed.
+    LostReplica,
 }
 
 /// Harm with one cause.
@@ -165,8 +187,12 @@ pub struct Risk {
     pub is_noticed: bool,
     /// True if sites are only assumed to need its services.
     pub is_need_assumed: bool,
-    /// True if it comes with having one node, or with a service that has data. Such risks are notes, and come last.
+    /// True if no setting avoids it: it comes with one node, with data, with a cache, or with the time to notice a lost replica. Such
+    /// risks are notes, and come last.
     pub is_inherent: bool,
+    pub(crate) inherent: Option<Inherent>,
+    /// The line of the stack files that it is about, if the settings show it.
+    pub at: Option<Location>,
     /// True if the stack files or the options accept it. Such risks come last, and do not count for the level of the audit.
     pub is_accepted: bool,
     /// The services that suffer. Empty if only the swarm does.
@@ -208,7 +234,7 @@ pub struct RiskFix {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct RiskCase {
-    /// The event, for programs: `loss`, `drain`, `cold-start`, `engine-restart`, `update`, `broken-image`, `missing-image` or `none`.
+    /// The event, for programs: `loss`, `drain`, `cold-start`, `engine-restart`, `task-failures`, `update`, `broken-image`, `missing-image` or `none`.
     pub event: &'static str,
     /// True if the registry is away meanwhile.
     pub lacks_registry: bool,
@@ -218,8 +244,8 @@ pub struct RiskCase {
     pub zone: Option<String>,
     /// The service. None for a lost quorum.
     pub service: Option<String>,
-    /// The harm, for programs: `data-damaged`, `data-lost`, `two-writers`, `down`, `errors`, `crash-loop`, `no-quorum` or
-    /// `update-hangs`.
+    /// The harm, for programs: `data-damaged`, `data-lost`, `two-writers`, `down`, `errors`, `crash-loop`, `no-quorum`,
+    /// `separate-data` or `update-hangs`.
     pub harm: &'static str,
     /// The length of an outage that ends by itself: the downtime or, if there is none, the time in which requests fail.
     pub seconds: Option<u64>,
@@ -275,7 +301,19 @@ struct Trials<'a> {
     tick: &'a (dyn Fn() + Sync),
 }
 
-impl Trials<'_> {
+impl<'a> Trials<'a> {
+    fn new(model: &'a Model, tick: &'a (dyn Fn() + Sync)) -> Self {
+        Trials {
+            model,
+            events: Vec::new(),
+            outcomes: Vec::new(),
+            repetitions: seeds::Repetitions::new(),
+            placements: Vec::new(),
+            untried_on_leader: SortedSet::new(),
+            tick,
+        }
+    }
+
     /// The model in which an event was tried.
     fn model_of(&self, event: &Event) -> &Model {
         event.placement.map_or(self.model, |index| &self.placements[index])
@@ -318,7 +356,13 @@ pub fn audit(
     options: &AuditOptions,
     tick: &(dyn Fn() + Sync),
 ) -> Result<Audit, PlanError> {
-    Ok(audit_of(&model_of(target, options)?, options, tick))
+    let model = model_of(target, options)?;
+    let mut audit = audit_of(&model, options, tick);
+    if model.is_assumed && model.input.stated.is_silent() && audit.level() > Some(Level::Note) {
+        audit.single_node =
+            Some(SingleNode::of(&audit, single_node::model(target, options, &model).as_ref(), tick));
+    }
+    Ok(audit)
 }
 
 /// Reads the cluster, and brings it up.
@@ -332,15 +376,7 @@ fn model_of(target: AuditTarget<'_>, options: &AuditOptions) -> Result<Model, Pl
 }
 
 fn audit_of(model: &Model, options: &AuditOptions, tick: &(dyn Fn() + Sync)) -> Audit {
-    let mut trials = Trials {
-        model,
-        events: Vec::new(),
-        outcomes: Vec::new(),
-        repetitions: seeds::Repetitions::new(),
-        placements: Vec::new(),
-        untried_on_leader: SortedSet::new(),
-        tick,
-    };
+    let mut trials = Trials::new(model, tick);
     let mut cases = trials.add_unless_equivalent(events::all(model));
     let without_registry = trials.losses_without_registry(&cases);
     cases.extend(trials.add(without_registry));

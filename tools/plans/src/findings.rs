@@ -26,6 +26,7 @@ pub use reports::document::Level;
 use std::cmp::Reverse;
 use std::ops::{Deref, DerefMut};
 
+use reports::internal::Withheld;
 use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SimDuration, SortedSet};
 use stacks::{Location, Stack};
@@ -120,6 +121,8 @@ pub struct ReportedFinding {
     pub(crate) other_services: Vec<String>,
     /// Why `--fix` does not write its advice.
     pub(crate) unwritten: Option<&'static str>,
+    /// Why a second task, which is the usual advice, is not advised.
+    pub(crate) withheld: Option<Withheld>,
 }
 
 /// A scenario that shows a finding, and expects it.
@@ -241,6 +244,7 @@ impl From<Finding> for ReportedFinding {
             cause: None,
             other_services: Vec::new(),
             unwritten: None,
+            withheld: None,
         }
     }
 }

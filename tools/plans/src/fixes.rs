@@ -6,6 +6,7 @@ use reports::locale::Locale;
 use scenarios::advice::internal::{Evidence, repairs_for};
 use scenarios::advice::{Change, Draft, Rule, Setting};
 use scenarios::known_images;
+use scenarios::profile::Profiles;
 use sim_core::internal::obstacles::Obstacle;
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{ClientWait, ResolveImage, ServiceCreate, StackDeploy};
@@ -14,6 +15,7 @@ use sim_core::model::{ServiceSpec, Setup};
 /// Edits the services of one cluster.
 pub(crate) struct Fixer<'a> {
     cluster: &'a Setup,
+    profiles: &'a Profiles,
     /// One copy of the cluster for all drafts, since it may be large.
     copy: RefCell<Option<Setup>>,
 }
@@ -29,6 +31,8 @@ pub(crate) struct Circumstances<'a> {
     pub(crate) proxy_image: Option<&'a str>,
     /// True if it answers requests.
     pub(crate) has_users: bool,
+    /// True if a further task could land on a node that lacks its data.
+    pub(crate) may_leave_data: bool,
     /// How long a task of its update ran before it failed.
     pub(crate) ran_for: Option<SimDuration>,
 }
@@ -49,22 +53,25 @@ pub(crate) struct KnownCheck {
 }
 
 impl<'a> Fixer<'a> {
-    pub(crate) fn new(cluster: &'a Setup) -> Self {
-        Fixer { cluster, copy: RefCell::new(None) }
+    pub(crate) fn new(cluster: &'a Setup, profiles: &'a Profiles) -> Self {
+        Fixer { cluster, profiles, copy: RefCell::new(None) }
     }
 
-    /// Applies rules to a service. None if one of them does not apply, can harm its data, or is not a setting of a stack file.
+    /// Applies rules to a service. None if one of them does not apply, is withheld, or is not a setting of a stack file.
     pub(crate) fn apply(
         &self,
         create: &ServiceCreate,
         rules: &[&Rule],
         circumstances: Circumstances<'_>,
     ) -> Option<Fixed> {
-        let Circumstances { free_memory, old_spec, proxy_image, has_users, ran_for } = circumstances;
+        let Circumstances { free_memory, old_spec, proxy_image, has_users, may_leave_data, ran_for } =
+            circumstances;
         let setup = self.copy.take().unwrap_or_else(|| self.cluster.clone());
         let draft = Draft::of_plan(setup, deployment_of(create), &create.spec.annotations.name, free_memory);
+        let draft = draft.with_profile(self.profiles.get(&create.spec.annotations.name));
         let mut draft = draft.replacing(old_spec).behind(proxy_image).knowing(Evidence {
             has_users,
+            may_leave_data,
             ran_for,
             ..Evidence::default()
         });

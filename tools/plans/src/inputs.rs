@@ -6,6 +6,7 @@ pub(crate) mod config_files;
 mod counterpart;
 pub(crate) mod data_nodes;
 pub(crate) mod labels;
+pub(crate) mod local;
 pub(crate) mod nearby;
 mod neighbours;
 pub(crate) mod outline;

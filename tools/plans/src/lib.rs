@@ -9,7 +9,6 @@
 //! The modules have an order: `inputs` < `trial` < `findings` < `doctor` < `plan` and `audit` < `render`.
 mod assumption;
 pub mod audit;
-mod databases;
 mod doctor;
 pub mod dump;
 mod error;

@@ -1,6 +1,7 @@
 //! The answer: what changes, what causes harm, and what to do about it.
 mod advice;
 mod fix;
+pub(crate) mod further_trials;
 mod present;
 mod replay;
 mod report;
@@ -257,6 +258,11 @@ fn report_of_runs(
     unchanged::add_broken(&mut findings, &evidence);
     findings::rank(&mut findings, accepted);
     findings.iter_mut().for_each(|finding| finding.locate(&prepared.stack));
+    let mut on_single_node = None;
+    if !options.is_for_files {
+        further_trials::add_deploying_node(&mut findings, runs);
+        on_single_node = further_trials::on_single_node(question, options, &evidence, &findings);
+    }
     if options.writes_scenarios && !options.is_for_files {
         replay::add_to(&mut findings, runs, options.images.as_ref());
     }
@@ -294,6 +300,7 @@ fn report_of_runs(
     assumptions.extend(unsimulated_routes(prepared, &plan.services));
     assumptions.extend(late_failures(prepared, &plan.services));
     assumptions.extend(slow_pulls(prepared, &plan.services, question, options));
+    assumptions.extend(on_single_node);
     let broken = present::judge(diagnoses, &findings, runs);
     PlanReport {
         findings,

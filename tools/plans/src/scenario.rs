@@ -9,7 +9,7 @@ use scenarios::dump::Dump;
 use scenarios::edit::yaml::{self, inline, scalar};
 use scenarios::known_images::ImagesFile;
 use scenarios::sites::Source;
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 use sim_core::internal::find_by_image;
 use sim_core::internal::local::tagged;
 use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
@@ -53,6 +53,9 @@ pub struct FirstScenario {
     /// True if its nodes were given labels or names so that they meet the constraints.
     #[doc(hidden)]
     pub has_assumed_labels: bool,
+    /// True if neither its files nor the flags say how many nodes there are.
+    #[doc(hidden)]
+    pub has_assumed_nodes: bool,
     /// A line for each unknown key under `x-swarm-sim`.
     #[doc(hidden)]
     pub ignored_keys: Vec<String>,
@@ -190,6 +193,7 @@ fn first_scenario_on(
         text,
         known_images,
         has_assumed_labels,
+        has_assumed_nodes: prepared.stated.is_silent(),
         unset_variables,
     })
 }
@@ -343,21 +347,27 @@ fn write_images(prepared: &Prepared, given: Option<&ImagesFile>, text: &mut Stri
     let misspelt = given.map(|file| file.untested(&images)).unwrap_or_default();
     let given = given.map(ImagesFile::entries).unwrap_or_default();
     let known = required::known_entries(&prepared.setup, &specs);
-    let mut used_keys = SortedSet::new();
+    let mut used_keys = SortedMap::new();
     let mut written = SortedSet::new();
     for image in &images {
         if let Some(key) = find_by_image(image, |key| given.contains_key(key).then(|| key.to_owned())) {
-            used_keys.insert(key);
+            used_keys.insert(key, image);
         } else if written.insert(tagged(image)) {
-            let keys = known.get(image).and_then(Value::as_object).into_iter().flatten();
-            let keys: String = keys.map(|(key, value)| format!("{key}: {}, ", inline(value))).collect();
-            let _ = writeln!(text, "  {}: {{{keys}cached: none}}", scalar(image));
+            let mut keys = known.get(image).and_then(Value::as_object).cloned().unwrap_or_default();
+            keys.insert("cached".to_owned(), "none".into());
+            prepared.local_parts.describe(image, &mut keys);
+            let keys: Vec<String> =
+                keys.iter().map(|(key, value)| format!("{key}: {}", inline(value))).collect();
+            let _ = writeln!(text, "  {}: {{{}}}", scalar(image), keys.join(", "));
         }
     }
     for (image, mut keys) in given {
         // The file may also describe other stacks, and the releases that later commands deploy.
-        if !used_keys.contains(&image) && misspelt.iter().all(|entry| entry.subject != image) {
+        if !used_keys.contains_key(&image) && misspelt.iter().all(|entry| entry.subject != image) {
             keys["allow_no_effect"] = true.into();
+        }
+        if let Some((used, keys)) = used_keys.get(&image).zip(keys.as_object_mut()) {
+            prepared.local_parts.describe(used, keys);
         }
         let _ = writeln!(text, "  {}: {}", scalar(&image), inline(&keys));
     }
@@ -414,6 +424,7 @@ fn assumed_keys(host: &HostSetup) -> String {
             "plugins",
             table(&mut plugins.iter().map(|(kind, names)| (kind, format!("[{}]", names.join(", "))))),
         ),
+        ("folders", (!host.folders.is_empty()).then(|| inline(&json!(host.folders)))),
         ("labels", labels(&host.labels)),
         ("engine_labels", labels(&host.engine_labels)),
     ];

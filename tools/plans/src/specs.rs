@@ -1,5 +1,5 @@
 //! Questions about the spec of a service.
-pub(crate) use scenarios::sites::runs_once;
+pub(crate) use scenarios::profile::runs_once;
 use sim_core::internal::CheckVerdict;
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::ServiceCreate;

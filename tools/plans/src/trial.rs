@@ -1,5 +1,6 @@
 //! One run of a deployment on a copy of the cluster.
 mod deployed;
+mod deploying_node;
 pub(crate) mod exits;
 mod forecast;
 mod obstacle;
@@ -11,6 +12,7 @@ mod refusal;
 mod requests;
 mod runs;
 mod services;
+mod stacks;
 mod start;
 mod traffic;
 pub(crate) mod what_if;
@@ -27,6 +29,7 @@ use sim_core::record::Recording;
 use trials::internal::{Goal, STABLE_PERIOD, Settled, Unsettled, remaining_obstacles};
 
 use self::deployed::{FinishedRun, Snapshot};
+pub(crate) use self::deploying_node::DeployingNodeTrial;
 use self::forecast::Forecast;
 pub use self::obstacle::NodeReason;
 pub(crate) use self::obstacle::{Blockage, rejected_nodes};
@@ -34,12 +37,14 @@ pub(crate) use self::outcome::{End, Gap, Outcome, ServiceOutcome, TaskEnd};
 pub(crate) use self::parallel::in_parallel;
 use self::progress::node_memory;
 pub(crate) use self::progress::{eligible_nodes, free_memory, is_healthy, working};
-pub(crate) use self::refusal::{Refusal, deploy_stack};
+pub(crate) use self::refusal::Refusal;
+use self::refusal::deploy_stack;
 pub use self::requests::RequestLoss;
 pub(crate) use self::requests::{Cause, FailureBatch, WayOutcome, causes_by_frequency, failures};
 pub(crate) use self::runs::{Runs, full_name};
 pub use self::services::{Action, ServicePlan};
 pub(crate) use self::services::{Downtime, Ending};
+pub(crate) use self::stacks::deploy_all;
 use self::start::StartCache;
 pub(crate) use self::traffic::DeclaredIn;
 pub(crate) use self::traffic::ENTRY_CHECK;

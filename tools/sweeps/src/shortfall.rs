@@ -3,6 +3,7 @@ use std::fmt;
 
 use scenarios::Scenario;
 use scenarios::cluster::{Cluster, TaskState};
+use scenarios::profile::Role;
 
 use crate::end_state::run_to_end;
 use crate::format::printable;
@@ -39,7 +40,8 @@ impl Shortfall {
     pub(crate) fn all(cluster: &Cluster) -> impl Iterator<Item = Shortfall> {
         cluster.services().filter_map(|name| {
             let status = cluster.service(name);
-            if status.is_complete() {
+            // Between its runs, a service that does not serve lacks nothing.
+            if status.is_complete() || !serves(cluster, name) && !waits_for_node(cluster, name) {
                 return None;
             }
             // A task that waits says more about the present than one that has ended.
@@ -53,6 +55,18 @@ impl Shortfall {
             })
         })
     }
+}
+
+/// False for a service that runs once or periodically, unless it is a job, whose status says whether it is complete.
+pub(crate) fn serves(cluster: &Cluster, service: &str) -> bool {
+    let view = cluster.simulation().view();
+    let Some(stored) = view.store().and_then(|store| store.service_by_name(service)) else { return true };
+    let gets_requests = view.setup().traffic.iter().any(|source| source.service == service);
+    stored.spec.mode.is_job() || Role::of(&[&stored.spec], gets_requests, view.setup()).value == Role::Serves
+}
+
+fn waits_for_node(cluster: &Cluster, service: &str) -> bool {
+    cluster.tasks(service).iter().any(|task| task.state == TaskState::Pending && !task.error.is_empty())
 }
 
 impl fmt::Display for Shortfall {

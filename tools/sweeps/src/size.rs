@@ -13,6 +13,7 @@ use trials::internal::{Base, Trial};
 use self::causes::{Cause, Causes, Outlook};
 use crate::end_state::{run_to_end, running_on};
 use crate::serving::{Lack, Requirement, Role, Serving};
+use crate::shortfall::{Shortfall, serves};
 
 /// The time to repair a host.
 const REPAIR_TIME: SimDuration = SimDuration::from_secs(3_600);
@@ -117,9 +118,10 @@ pub fn sizing(scenario: &Scenario, days: f64) -> Option<Sizing> {
 
 fn with_costs(scenario: &Scenario, days: f64) -> Option<(Sizing, Vec<Cost>)> {
     let cluster = run_to_end(scenario, scenario.seed);
-    let services: Vec<String> = cluster.services().map(str::to_owned).collect();
+    let services: Vec<String> =
+        cluster.services().filter(|name| serves(&cluster, name)).map(str::to_owned).collect();
     let statuses = cluster.service_statuses();
-    if !statuses.values().all(|status| status.is_complete()) {
+    if Shortfall::all(&cluster).next().is_some() {
         return None;
     }
     let desired: Vec<u64> = services.iter().map(|name| statuses[name.as_str()].wanted()).collect();

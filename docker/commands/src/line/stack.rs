@@ -75,9 +75,9 @@ impl StackArgs {
                     true => deploy_with_placeholders(&stack, &files, &client),
                     false => deploy_of_files(&stack, &files, &client),
                 };
-                let mut deploy = deploy.map_err(refusal)?;
+                let (read, mut deploy) = deploy.map_err(refusal)?;
                 if let Some(kept) = surroundings.stack_files {
-                    kept.replace(files);
+                    kept.replace(Some((files, read)));
                 }
                 deploy.prune = prune;
                 deploy.resolve_image = convert::resolve_image(&resolve_image)
@@ -159,17 +159,18 @@ pub fn stack_deploy(
     files: &[StackFile],
     client: &Client<'_>,
 ) -> Result<StackDeploy, StackError> {
-    Ok(deploy_of_files(stack, files, client)?)
+    Ok(deploy_of_files(stack, files, client)?.1)
 }
 
 fn deploy_of_files(
     stack: &str,
     files: &[StackFile],
     client: &Client<'_>,
-) -> Result<StackDeploy, DetailedError> {
+) -> Result<(Stack, StackDeploy), DetailedError> {
     check_name(stack)?;
     let read = Stack::read_with(files, client, None)?;
-    deploy_of_objects(stack, &read, read.objects(stack, client)?)
+    let deploy = deploy_of_objects(stack, &read, read.objects(stack, client)?)?;
+    Ok((read, deploy))
 }
 
 /// The first deployment of files, with placeholders for the variables and files that the client lacks.
@@ -177,13 +178,14 @@ fn deploy_with_placeholders(
     stack: &str,
     files: &[StackFile],
     client: &Client<'_>,
-) -> Result<StackDeploy, DetailedError> {
+) -> Result<(Stack, StackDeploy), DetailedError> {
     check_name(stack)?;
     let options = ReadOptions { allows_unknown: true, ..ReadOptions::default() };
     let reader = Reader::new(client, options, [files, &[]], false);
-    let deploy = reader
-        .stack(Side::New, files)
-        .and_then(|(read, _)| deploy_of_objects(stack, &read, reader.objects(Side::New, &read, stack)?));
+    let deploy = reader.stack(Side::New, files).and_then(|(read, _)| {
+        let deploy = deploy_of_objects(stack, &read, reader.objects(Side::New, &read, stack)?)?;
+        Ok((read, deploy))
+    });
     deploy.map_err(|mut detailed| {
         let line = detailed.error.at.as_ref().map(|at| at.excerpt.clone()).unwrap_or_default();
         detailed.error = reader.with_names(detailed.error, &line);
@@ -223,6 +225,11 @@ pub fn deploy_of_objects(
 }
 
 /// An error in a stack file as an error of the command that names it.
+pub fn stack_refusal(error: StackError) -> CommandError {
+    refusal(error.into())
+}
+
+/// Like [`stack_refusal`], with the details of the error.
 fn refusal(detailed: DetailedError) -> CommandError {
     let DetailedError { error, detail, hint, .. } = detailed;
     let is_limitation = matches!(detail, Some(ErrorDetail::Limit(_)));

@@ -1,12 +1,15 @@
 //! The environment of a docker client: hosts, files, environment variables and standard input.
 use std::cell::{Cell, RefCell};
 
-use stacks::{Client, FileError, StackFile};
+use stacks::{Client, FileError, Stack, StackFile};
 
 use super::{CommandError, FindHost};
 
 /// The file name that stands for standard input.
 pub(super) const STANDARD_INPUT: &str = "-";
+
+/// The files of a deployment, and what docker has read from them.
+type KeptStack = RefCell<Option<(Vec<StackFile>, Stack)>>;
 
 /// The environment in which a command line is parsed.
 pub struct Surroundings<'a> {
@@ -17,7 +20,7 @@ pub struct Surroundings<'a> {
     /// True if `stack deploy` uses placeholders for unset variables and missing files.
     pub(super) has_placeholders: bool,
     /// Receives the files that `stack deploy` reads.
-    pub(super) stack_files: Option<&'a RefCell<Vec<StackFile>>>,
+    pub(super) stack_files: Option<&'a KeptStack>,
 }
 
 impl<'a> Surroundings<'a> {
@@ -41,7 +44,7 @@ impl<'a> Surroundings<'a> {
 
     /// Lets `stack deploy` leave its files in `stack_files`.
     #[must_use]
-    pub fn keeping_stack_files(self, stack_files: &'a RefCell<Vec<StackFile>>) -> Self {
+    pub fn keeping_stack_files(self, stack_files: &'a KeptStack) -> Self {
         Surroundings { stack_files: Some(stack_files), ..self }
     }
 

@@ -39,7 +39,7 @@ fn case(task: TaskId, lifetimes: &Lifetimes<'_>, run: &Run<'_>) -> Option<Anomal
     let program = run.view.setup().images.profile(&container.image, lifetimes.host(task)?);
     // Such a program loses nothing, and no replacement waits for it.
     let is_removed = run.recording.census.task(task)?.desired == TaskState::Remove;
-    if program.ignores_stop && is_removed && !has_data(spec, run.recording) {
+    if program.ignores_stop && is_removed && !has_data(spec, run.recording, run.view.setup()) {
         return None;
     }
     let present = run.recording.specs.until(&spec.annotations.name, period.start).next_back();

@@ -6,11 +6,13 @@ use sim_core::Recording;
 use sim_core::internal::obstacles::UpdateOutcome;
 use sim_core::internal::{Exception, FaultKind, Faults, Replica};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::model::setup::Setup;
 use sim_core::model::{
     DataEvent, Fact, FactId, FactRecord, HostId, NodeId, NodeState, ServiceMode, TaskId, TaskState,
 };
 
 use super::{Anomaly, AnomalyKind, has_data};
+use crate::Run;
 use crate::analysis::causes::Causes;
 use crate::analysis::lifetimes::Lifetimes;
 
@@ -80,10 +82,10 @@ impl OverlapReason {
 pub(super) fn cases(
     replicas: &SortedMap<Replica, Vec<TaskId>>,
     lifetimes: &Lifetimes<'_>,
-    recording: &Recording,
+    run: &Run<'_>,
 ) -> Vec<Anomaly> {
     let mut cases = Vec::new();
-    for overlap in overlaps(replicas, lifetimes, recording) {
+    for overlap in overlaps(replicas, lifetimes, run) {
         let Overlap { is_lasting, entry, .. } = overlap;
         let period = overlap.period.clone();
         if let Some(spec) =
@@ -101,9 +103,9 @@ pub(super) fn cases(
 pub(crate) fn overlaps(
     replicas: &SortedMap<Replica, Vec<TaskId>>,
     lifetimes: &Lifetimes<'_>,
-    recording: &Recording,
+    run: &Run<'_>,
 ) -> Vec<Overlap> {
-    let history = History::of(lifetimes, recording);
+    let history = History::of(lifetimes, run);
     let mut overlaps = Vec::new();
     for tasks in replicas.values() {
         // The older tasks whose containers may still run.
@@ -121,6 +123,7 @@ pub(crate) fn overlaps(
 /// What a run shows about why tasks have not waited for each other.
 struct History<'a> {
     recording: &'a Recording,
+    setup: &'a Setup,
     lifetimes: &'a Lifetimes<'a>,
     /// The facts with which each node went Down or was removed.
     losses: SortedMap<NodeId, Vec<&'a FactRecord>>,
@@ -131,7 +134,8 @@ struct History<'a> {
 }
 
 impl<'a> History<'a> {
-    fn of(lifetimes: &'a Lifetimes<'a>, recording: &'a Recording) -> Self {
+    fn of(lifetimes: &'a Lifetimes<'a>, run: &Run<'a>) -> Self {
+        let (recording, setup) = (run.recording, run.view.setup());
         let (mut losses, mut leaderships) = (SortedMap::<NodeId, Vec<&FactRecord>>::new(), Vec::new());
         for record in &recording.facts {
             if let Fact::NodeStatus { node, to: NodeState::Down, .. } | Fact::NodeRemoved { node } =
@@ -145,7 +149,7 @@ impl<'a> History<'a> {
         let notes = recording.volumes().notes().iter();
         let writers = notes.filter(|note| matches!(note.fact.event, DataEvent::SecondWriter { .. }));
         let second_writers = writers.map(|note| note.fact.task).collect();
-        History { recording, lifetimes, losses, leaderships, second_writers, causes: OnceCell::new() }
+        History { recording, setup, lifetimes, losses, leaderships, second_writers, causes: OnceCell::new() }
     }
 
     /// When the container of a task ended for good.
@@ -182,7 +186,7 @@ impl<'a> History<'a> {
             reason,
             entry,
             is_single: spec.mode == ServiceMode::Replicated { replicas: 1 },
-            has_data: has_data(spec, self.recording),
+            has_data: has_data(spec, self.recording, self.setup),
             shares_data: self.second_writers.contains(&new),
         })
     }

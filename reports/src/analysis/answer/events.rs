@@ -11,6 +11,7 @@ use sim_core::model::command::{DockerCommand, NetworkCommand, ServiceCommand};
 use sim_core::model::{Availability, Fact, FactId, HostId, NodeId, NodeState, ServiceId, ServiceSpec};
 
 use super::{Finding, RunAnswer, commands};
+use crate::Run;
 use crate::analysis::anomalies::has_data;
 
 /// With more services, their places at the end are left to docker's tables.
@@ -99,7 +100,7 @@ impl RunAnswer<'_> {
         let recording = self.run.recording;
         let mut events = self.entries();
         events.extend(node_changes(recording));
-        events.extend(empty_nodes(recording));
+        events.extend(empty_nodes(self.run));
         events.extend(leader_changes(recording));
         for gap in leaderless_periods(recording) {
             events.extend(gap.quorum_lost.map(|time| KeyEvent { time, kind: EventKind::QuorumLost }));
@@ -249,7 +250,8 @@ fn node_changes(recording: &Recording) -> Vec<KeyEvent> {
 }
 
 /// The nodes that became available after the start and got no task, although a service that may run anywhere is crowded.
-fn empty_nodes(recording: &Recording) -> Option<KeyEvent> {
+fn empty_nodes(run: &Run<'_>) -> Option<KeyEvent> {
+    let recording = run.recording;
     let objects = &recording.census;
     let is_empty = |node: NodeId| {
         objects.node(node).is_some_and(|entry| {
@@ -271,7 +273,7 @@ fn empty_nodes(recording: &Recording) -> Option<KeyEvent> {
         let is_free = |spec: &&ServiceSpec| !spec.mode.is_job() && spec.task.constraints().is_empty();
         crowded.extend(spec.filter(is_free).filter(|_| hosts.values().any(|count| *count > 1)));
     }
-    let can_move = !crowded.iter().any(|spec| has_data(spec, recording));
+    let can_move = !crowded.iter().any(|spec| has_data(spec, recording, run.view.setup()));
     let kind = EventKind::StayEmpty { nodes: nodes.iter().copied().collect(), can_move };
     (!nodes.is_empty() && !crowded.is_empty()).then_some(KeyEvent { time: recording.ended, kind })
 }

@@ -7,8 +7,8 @@ use super::RunAnswer;
 use super::findings::{Finding, RootCause};
 use crate::analysis::blame::{AffectedRequests, Measure};
 use crate::analysis::fix::{ClientFix, EditKind, FixAction, FixStep, ProxyFix, ServiceFix, Trend};
-use crate::analysis::losses::{Remedy, TestedAdvice};
-use crate::analysis::repairs::{RepairEffect, RepairVerdict};
+use crate::analysis::losses::{Remedy, TestedAdvice, WithheldAdvice};
+use crate::analysis::repairs::{RepairEffect, RepairSubject, RepairVerdict};
 use crate::analysis::request_reasons::{ReasonShare, RequestReasonKind};
 
 /// What is known about the changes against a finding.
@@ -33,6 +33,8 @@ pub(crate) enum Fix<'a> {
     Saves(TestedAdvice<'a>),
     /// Untried advice for a command that has failed, as the key of its message.
     ForCommand(&'static str),
+    /// Another task might have helped in an update, and may be unsafe.
+    Withheld(WithheldAdvice<'a>),
     /// No trial has saved these requests, so only their reason says what to do.
     ByReason { share: &'a ReasonShare, has_load_balancer: bool },
 }
@@ -157,6 +159,12 @@ impl<'a> RunAnswer<'a> {
             fixes.extend(command.obstacle.map(|_| Fix::ForCommand("repair-no-session")));
             let is_too_early = command.follows_removal_of_network(self.run.recording);
             fixes.extend(is_too_early.then_some(Fix::ForCommand("repair-removed-network")));
+        }
+        if fixes.is_empty() {
+            let updates =
+                finding.subjects.iter().filter(|(_, subject)| matches!(subject, RepairSubject::Update(_)));
+            let mut withheld = updates.filter_map(|(service, _)| WithheldAdvice::of(service, self.remedies));
+            fixes.extend(withheld.next().map(Fix::Withheld));
         }
         fixes
     }

@@ -17,6 +17,7 @@ use crate::analysis::blame::{
 use crate::analysis::causes::ends_container;
 use crate::analysis::fix::FixStep;
 use crate::analysis::impact::Impact;
+use crate::analysis::profile::Withheld;
 use crate::analysis::repairs::RepairNote;
 
 /// Heartbeats move the end of an outage by up to this much between runs.
@@ -55,6 +56,8 @@ pub struct LossCounts {
     pub(crate) repair: Option<RepairNote>,
     /// What the change consists of. It is kept here for the same reason.
     pub(crate) steps: Vec<FixStep>,
+    /// If set, the remedy is no change, and only says why the service gets no further task.
+    pub(crate) withheld: Option<Withheld>,
 }
 
 /// What gets worse with a remedy.
@@ -240,6 +243,7 @@ impl LossCounts {
             hidden: Vec::new(),
             repair: None,
             steps: Vec::new(),
+            withheld: None,
         }
     }
 
@@ -277,7 +281,9 @@ impl LossCounts {
             let Range { start, end } = requests.period();
             end.min(hidden.end).since(start.max(hidden.start)).times(2) > end.since(start)
         };
-        self.repair.is_none_or(|note| note.counts_requests) && !self.hidden.iter().any(is_mostly_within)
+        self.withheld.is_none()
+            && self.repair.is_none_or(|note| note.counts_requests)
+            && !self.hidden.iter().any(is_mostly_within)
     }
 
     /// Adds another run of the same change. For each loss, advice promises no more than the worst of them saves.

@@ -11,7 +11,7 @@ use crate::Run;
 use crate::analysis::blame::{AffectedRequests, Blame, Measure, checked_delays};
 use crate::analysis::fix::FixStep;
 use crate::analysis::impact::Impact;
-use crate::analysis::mounts::WritableMount;
+use crate::analysis::profile::Withheld;
 
 /// How many requests a change can save from a fault by chance.
 const CHANCE_MAX: u64 = 1;
@@ -32,6 +32,21 @@ pub struct Remedy {
 }
 
 impl Remedy {
+    /// Stands for the advice that a service does not get.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn withheld(service: &str, why: Withheld) -> Self {
+        let mut losses = LossCounts::default();
+        losses.withheld = Some(why);
+        Remedy {
+            with: String::new(),
+            with_service: String::new(),
+            service: service.to_owned(),
+            changes: 0,
+            losses,
+        }
+    }
+
     /// What its trial has changed. Empty for a repair that was not tried.
     #[doc(hidden)]
     #[must_use]
@@ -68,12 +83,21 @@ pub(crate) struct TestedAdvice<'r> {
     pub(crate) drawbacks: Vec<Drawback>,
 }
 
-/// A service that gets no advice against lost requests, because that could harm its data.
+/// A service that gets no further task, and why.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct WithheldAdvice<'a> {
     pub(crate) service: &'a str,
-    /// None if it keeps its data without a writable mount.
-    pub(crate) mount: Option<WritableMount<'a>>,
+    pub(crate) why: &'a Withheld,
+}
+
+impl<'a> WithheldAdvice<'a> {
+    /// What the remedies of a run withhold from a service.
+    pub(crate) fn of(service: &str, remedies: &'a [Remedy]) -> Option<Self> {
+        let mut of_service = remedies.iter().filter(|remedy| remedy.service == service);
+        of_service.find_map(|remedy| {
+            Some(WithheldAdvice { service: &remedy.service, why: remedy.losses.withheld.as_ref()? })
+        })
+    }
 }
 
 impl Losses<'_> {
@@ -229,20 +253,20 @@ impl Losses<'_> {
         })
     }
 
-    /// The services with data whose requests failed in an update or a fault, where another task might have answered them.
-    pub(crate) fn withheld_advice(&self, reason: Reason) -> Vec<WithheldAdvice<'_>> {
-        let recording = self.run.recording;
+    /// The services whose requests failed in an update or a fault, where another task might have answered them and is not advised.
+    pub(crate) fn withheld_advice<'r>(
+        &self,
+        reason: Reason,
+        remedies: &'r [Remedy],
+    ) -> Vec<WithheldAdvice<'r>> {
         let applies =
             reason.update.is_some() || reason.blame.entry.is_some_and(|id| self.faults.find(id).is_some());
         let mut withheld = SortedMap::new();
-        for (key, loss) in self.of_reason(reason) {
-            if !applies || key.failure.cause() == FailureCause::EntryDown {
-                continue;
-            }
-            let service = self.service(key);
-            let mount = recording.specs.until(service, loss.last_sent).find_map(WritableMount::of);
-            if mount.is_some() || recording.volumes().state_of(service).is_some() {
-                withheld.insert((service, mount.is_some()), WithheldAdvice { service, mount });
+        for (key, _) in self.of_reason(reason) {
+            if applies && key.failure.cause() != FailureCause::EntryDown {
+                withheld.extend(
+                    WithheldAdvice::of(self.service(key), remedies).map(|advice| (advice.service, advice)),
+                );
             }
         }
         withheld.into_values().collect()

@@ -15,6 +15,11 @@ pub enum SiteFix {
     Unknown,
 }
 
-/// The fixes of a run, by the names of their sites.
+/// What further years with the same failure rates have shown.
 #[derive(Clone, Debug, Default)]
-pub struct SiteFixes(pub SortedMap<String, SiteFix>);
+pub struct SiteFixes {
+    /// The fixes, by the names of their sites.
+    pub by_site: SortedMap<String, SiteFix>,
+    /// The availability of the worst site on a single node. None if the user has named a cluster, or the stack needs several nodes.
+    pub on_single_node: Option<Ratio>,
+}

@@ -19,7 +19,9 @@ pub(super) fn parts(words: &AnswerWords<'_>, form: &ShortForm, room: Room) -> Ve
     let (answer, locale) = (words.answer, words.locale);
     let meter = SiteMeter::new(words.recording, answer.run.view);
     let sites = by_availability(&meter);
-    let mut parts = vec![Part::Line(Tone::Heading, availability_lead(words)), Part::Gap];
+    let mut parts = vec![Part::Line(Tone::Heading, availability_lead(words))];
+    parts.extend(words.on_single_node().map(Part::plain));
+    parts.push(Part::Gap);
     if let Some((worst, others)) = sites.split_first() {
         parts.extend(site(words, worst, room));
         for impact in others.iter().take(room.notes) {

@@ -35,6 +35,7 @@ pub(super) fn figures_and_section(
         let details = if index < limit { explanation(words, impact, style) } else { Vec::new() };
         parts.push(Part::Statement { claim: (Tone::Heading, words.site_headline(impact)), details });
     }
+    parts.extend(words.on_single_node().into_iter().flat_map(|sentence| [Part::Gap, Part::plain(sentence)]));
     let figures = impacts.iter().find_map(|impact| figures(words, impact)).unwrap_or_default();
     (figures, Some(Section::titled(Topic::Services, say!(locale, "site-section"), parts)))
 }
@@ -85,7 +86,7 @@ pub(crate) fn sites_json(answer: &RunAnswer<'_>) -> Option<Value> {
         object["availability"] = json!(impact.availability().map(Ratio::to_f64));
         object["unavailable_ns"] = impact.as_time(impact.lost()).as_nanos().into();
         object["costs"] = impact.costs.iter().map(|cost| cost_json(&impact, cost)).collect();
-        object["fix"] = json!(answer.site_fixes.0.get(&impact.site.name).map(fix_json));
+        object["fix"] = json!(answer.site_fixes.by_site.get(&impact.site.name).map(fix_json));
         objects.push(object);
     }
     Some(objects.into())

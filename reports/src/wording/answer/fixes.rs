@@ -2,8 +2,9 @@
 use super::AnswerWords;
 use crate::analysis::answer::{Finding, Fix};
 use crate::analysis::blame::Measure;
-use crate::analysis::losses::{Remedy, TestedAdvice};
+use crate::analysis::losses::{Remedy, TestedAdvice, WithheldAdvice};
 use crate::analysis::places::Place;
+use crate::analysis::profile::Statement;
 use crate::analysis::repairs::{RepairEffect, RepairVerdict};
 use crate::say;
 use crate::wording::fixes::{edit_lines, fix_sentence};
@@ -52,6 +53,7 @@ impl AnswerWords<'_> {
                     texts.push(text);
                 }
                 Fix::ForCommand(message) => texts.push(self.untried(&self.sentence(&say!(locale, message)))),
+                Fix::Withheld(advice) => texts.push(self.withheld(advice)),
                 Fix::Saves(advice) => {
                     texts.push(self.tried(advice.remedy, &self.saving(&advice, "answer-none-fails"), finding))
                 }
@@ -87,6 +89,14 @@ impl AnswerWords<'_> {
             text.edits.extend(alike.iter().flat_map(|remedy| edit_lines(remedy.steps(), self.locale)));
         }
         text
+    }
+
+    fn withheld(&self, advice: WithheldAdvice<'_>) -> FixText {
+        let mut sentence = say!(self.locale, "profile-no-fix", reason = advice.clause(self.locale));
+        if Statement::about(advice.service, self.answer.run.view.setup()).is_some() {
+            sentence.extend(advice.why.correction(self.locale).map(|how| format!(" {how}")));
+        }
+        FixText { sentence: on_one_line(&sentence), is_tried: false, edits: Vec::new() }
     }
 
     fn untried(&self, fix: &str) -> FixText {

@@ -64,8 +64,15 @@ impl AnswerWords<'_> {
 
     /// The sentence about what helps against the greatest cost of a site, if that was looked for.
     pub(crate) fn site_fix(&self, impact: &SiteImpact<'_>) -> Option<(Tone, String)> {
-        let fix = self.answer.site_fixes.0.get(&impact.site.name).filter(|_| !impact.costs.is_empty())?;
+        let fix =
+            self.answer.site_fixes.by_site.get(&impact.site.name).filter(|_| !impact.costs.is_empty())?;
         Some(fix_sentence(fix, impact, self.locale))
+    }
+
+    /// The availability on a single node, if the nodes of the run are assumed.
+    pub(crate) fn on_single_node(&self) -> Option<String> {
+        let share = self.answer.site_fixes.on_single_node?.percent_text();
+        Some(say!(self.locale, "site-on-single-node", share))
     }
 
     /// A sentence for each service of a site whose data is damaged.

@@ -11,8 +11,8 @@ use super::{LANGUAGES, Locale, Value, strict};
 /// The source of each message and term of a language, by its key.
 type Sources = FxHashMap<&'static str, &'static str>;
 
-static SOURCES: [[OnceLock<Sources>; 2]; LANGUAGES.len()] =
-    [const { [const { OnceLock::new() }; 2] }; LANGUAGES.len()];
+static SOURCES: [[OnceLock<Sources>; 3]; LANGUAGES.len()] =
+    [const { [const { OnceLock::new() }; 3] }; LANGUAGES.len()];
 
 /// The cache is emptied when its keys and sentences have this many bytes.
 const CACHED_BYTES_MAX: usize = 1 << 20;
@@ -114,7 +114,8 @@ fn load(bundle: &mut FluentBundle<FluentResource>, id: &str, sources: &Sources) 
 
 /// The entries of the file that has a key.
 fn sources(locale: Locale, id: &str) -> &'static Sources {
-    let file = usize::from(id.starts_with("level-"));
+    let file =
+        ["level-", "profile-"].iter().position(|prefix| id.starts_with(prefix)).map_or(0, |index| index + 1);
     SOURCES[locale.0][file].get_or_init(|| entries(LANGUAGES[locale.0].files[file]).into_iter().collect())
 }
 

@@ -70,8 +70,11 @@ impl Losses<'_> {
             }
         }
         if !remedies.is_empty() && advice.iter().all(|advice| advice.saving.remaining() > 0) {
-            let mut notes: Vec<String> =
-                self.withheld_advice(reason).iter().map(|withheld| withheld.clause(locale)).collect();
+            let mut notes: Vec<String> = self
+                .withheld_advice(reason, remedies)
+                .iter()
+                .map(|withheld| withheld.clause(locale))
+                .collect();
             notes.sort_indirect();
             for note in notes {
                 text.line(Tone::Faint, format!("    {note}"));
@@ -82,9 +85,6 @@ impl Losses<'_> {
 
 impl WithheldAdvice<'_> {
     pub(crate) fn clause(&self, locale: Locale) -> String {
-        match self.mount {
-            Some(mount) => mount.withheld_advice(self.service, locale),
-            None => say!(locale, "loss-keeps-data", service = self.service),
-        }
+        self.why.clause(self.service, "", locale)
     }
 }

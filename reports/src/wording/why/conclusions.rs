@@ -257,8 +257,7 @@ impl Conclusions {
     ) -> Self {
         let lifetimes = Lifetimes::of(run.recording);
         let is_over = |task: TaskId| lifetimes.get(task).end.is_some();
-        let mut found =
-            anomalies::overlaps::overlaps(&lifetimes.started_by_replica(), &lifetimes, run.recording);
+        let mut found = anomalies::overlaps::overlaps(&lifetimes.started_by_replica(), &lifetimes, run);
         found.retain(|overlap| successors.binary_search(&overlap.new).is_ok());
         // What concerns a container that has ended belongs to the past.
         for (sentences, over) in [(&mut self.present, false), (&mut self.past, true)] {

@@ -146,7 +146,9 @@ fn published_port(draft: &mut Draft) -> Option<Change> {
     for port in ports.filter(|port| is_same(port)) {
         let is_right = listens_on.as_ref().is_none_or(|ports| ports.contains(&(protocol, port.target_port)));
         // The new port is in ingress mode, so replacing one in host mode has the risk of `INGRESS_MODE`.
-        if is_right || port.publish_mode == PublishMode::Host && draft.has_concurrent_writers() {
+        if is_right
+            || port.publish_mode == PublishMode::Host && draft.withheld(DataRisk::Colocation).is_some()
+        {
             return None;
         }
     }

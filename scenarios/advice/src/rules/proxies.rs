@@ -173,7 +173,8 @@ pub(super) const ENDPOINT_VIP: Rule = Rule {
 };
 
 fn endpoint_vip(draft: &mut Draft) -> Option<Change> {
-    Proxy::of(draft).filter(|proxy| !proxy.setup.kind.reads_labels() && !draft.writes_data())?;
+    Proxy::of(draft)
+        .filter(|proxy| !proxy.setup.kind.reads_labels() && draft.withheld(DataRisk::Relocation).is_none())?;
     draft
         .specs()
         .next()?

@@ -19,8 +19,9 @@ use sim_core::model::{Absence, DataEvent, DataState, NodeRole, ObjectId, Service
 use sim_core::{Recording, View};
 
 use super::{Target, anomalies};
+use crate::data_notes::{data_notes, is_harm};
 use crate::repairs::{HostProblem, Problem};
-use crate::safety::{data_notes, is_harm, keeps_data};
+use crate::safety::keeps_data;
 
 /// The most setbacks of a run that get repairs.
 const TARGETS_MAX: usize = 24;

@@ -1,25 +1,28 @@
 //! What the first run of a scenario has shown, and the ways in which a trial must not be worse.
 use std::mem::{Discriminant, discriminant};
 use std::ops::Range;
+use std::sync::OnceLock;
 
 use reports::internal::{depends_on_polls, series_for_further_runs};
 use reports::{LossCounts, Run, ScenarioInfo};
+use scenarios_core::Scenario;
 use scenarios_core::internal::work;
+use scenarios_core::profile::Profiles;
 use scenarios_core::runner::RunOutcome;
 use sim_core::Recording;
 use sim_core::internal::measure::{LatencyRise, RequestOutcomes, SeriesOptions, ServiceImpact};
 use sim_core::internal::obstacles::ObstacleKind;
-use sim_core::internal::{Counterfactual, Event, Events, SetOperations};
+use sim_core::internal::{Counterfactual, Event, Events, Faults, SetOperations};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{
-    DataEvent, Fact, NodeId, ObjectId, OomScope, ServiceSpec, TaskSpec, TrafficId, UpdateState,
+    DataEvent, Fact, NodeId, ObjectId, OomScope, ServiceSpec, Setup, TaskSpec, TrafficId, UpdateState,
 };
 use sim_core::record::Existence;
 use sim_core::traffic::Tally;
 
 use super::POLL_SHIFTS;
+use crate::data_notes::{data_notes, is_harm};
 use crate::draft::Placement;
-use crate::safety::{data_notes, is_harm};
 
 /// How much more unavailable time a trial may have by chance, beside a tenth of that of the first run.
 const UNAVAILABLE_TOLERANCE: SimDuration = SimDuration::from_secs(5);
@@ -57,6 +60,14 @@ pub(crate) struct Baseline {
     pub(super) series: Option<SeriesOptions>,
     /// For each service, the periods in which more replicas would only hide an obstacle.
     pub(super) blocked: SortedMap<String, Vec<Range<SimTime>>>,
+    /// The profile of each service.
+    pub(super) profiles: Profiles,
+    /// The losses of its requests.
+    pub(super) losses: LossCounts,
+    /// The set-up without any change, if it has faults.
+    pub(super) with_faults: Option<Setup>,
+    /// The harm of that set-up if its faults come a little later, once that run is made.
+    pub(super) harm_with_later_faults: OnceLock<Option<u64>>,
     impact: Vec<ServiceImpact>,
     /// The sources whose users got all answers in time.
     unharmed: Vec<(TrafficId, Tally)>,
@@ -72,7 +83,11 @@ struct Completed {
 }
 
 impl Baseline {
-    pub(crate) fn new<'a>(outcome: &RunOutcome, services: impl Iterator<Item = &'a str> + Clone) -> Self {
+    pub(crate) fn new<'a>(
+        scenario: &Scenario,
+        outcome: &RunOutcome,
+        services: impl Iterator<Item = &'a str> + Clone,
+    ) -> Self {
         let recording = &outcome.recording;
         // A name can have belonged to several services, so each is looked up at the time of its removal as well.
         let removals =
@@ -98,6 +113,10 @@ impl Baseline {
         Baseline {
             placements: services.clone().map(placement).collect(),
             harm: losses.harm(&losses),
+            losses,
+            profiles: Profiles::of_scenario(&scenario.setup, []),
+            with_faults: (!recording.census.faults().all().is_empty()).then(|| scenario.setup.clone()),
+            harm_with_later_faults: OnceLock::new(),
             series: series_for_further_runs(recording),
             unharmed: unharmed
                 .map(|(source, _)| (*source, recording.tallies[source.index()].clone()))

@@ -4,13 +4,14 @@ use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::{HostId, ObjectId, ServiceMode, Setup};
 
-use super::calls::{self, Directory};
 use super::dependencies::Dependencies;
 use super::hints::SiteHints;
-use super::roles::{
-    has_socket, is_chore, is_front, is_interface_of, is_monitoring, is_published, is_store, name_in_stack,
-    runs_once, stack_of,
+use super::roles::{is_interface_of, is_monitoring};
+use crate::calls::{self, Directory};
+use crate::profile::names::{
+    has_socket, is_chore, is_front, is_published, is_store, name_in_stack, stack_of,
 };
+use crate::profile::runs_once;
 
 /// The dependencies among `services`, for sites whose needs are not known yet.
 pub(super) fn dependencies(
@@ -125,8 +126,9 @@ impl Search<'_> {
     fn add_depends_on(&mut self, caller: &ServiceCreate) {
         for other in self.hints.depends_on.get(name(caller)).into_iter().flatten() {
             let Some(service) = self.services.get(other.as_str()).copied() else { continue };
-            let lasts =
-                !runs_once(&service.spec) || is_store(&service.spec) || is_front(&caller.spec, self.setup);
+            let lasts = !runs_once(&service.spec, self.setup)
+                || is_store(&service.spec)
+                || is_front(&caller.spec, self.setup);
             let is_in_front = is_front(&service.spec, self.setup)
                 && is_published(&service.spec)
                 && !is_front(&caller.spec, self.setup);

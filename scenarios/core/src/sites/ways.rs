@@ -8,8 +8,10 @@ use sim_core::model::setup::{ProxyKind, ProxySetup, RequestUrl};
 use sim_core::model::{PortConfig, PublishMode, ServiceSpec, Setup, TransportProtocol};
 use sim_core::proxy::{poll_interval, requests_for};
 
-use super::calls::{self, Call};
-use super::roles::{runs_once, wants_tasks};
+use super::roles::wants_tasks;
+use crate::calls::{self, Call};
+use crate::profile::names::label_proxy;
+use crate::profile::runs_once;
 
 /// The prefix of the service name and the image name of an assumed proxy.
 pub const ASSUMED_PREFIX: &str = "assumed-";
@@ -67,7 +69,8 @@ pub fn request_sources(stack: &str, services: &[&ServiceCreate], setup: &Setup) 
     let all = with_other_stacks(stack, services, setup);
     let mut sources = entrances(services, &all, setup);
     let names: SortedSet<&String> = services.iter().map(|create| &create.spec.annotations.name).collect();
-    let lasting: Vec<&ServiceCreate> = all.into_iter().filter(|create| !runs_once(&create.spec)).collect();
+    let lasting: Vec<&ServiceCreate> =
+        all.into_iter().filter(|create| !runs_once(&create.spec, setup)).collect();
     for call in calls::of(&lasting).into_iter().filter(|call| names.contains(&call.service)) {
         sources.push(Source { service: call.service.clone(), way: Way::Call(call) });
     }
@@ -162,11 +165,6 @@ impl Port {
         let mode = port.publish_mode;
         (port.protocol == TransportProtocol::Tcp && published > 0).then_some(Port { published, target, mode })
     }
-}
-
-/// The proxy that a service runs, if it reads the labels of services.
-pub fn label_proxy<'a>(spec: &ServiceSpec, setup: &'a Setup) -> Option<&'a ProxySetup> {
-    setup.extensions().proxy_of(&spec.task.container.image).filter(|proxy| proxy.kind.reads_labels())
 }
 
 /// The TCP ports that a service publishes under a number of its own choice.

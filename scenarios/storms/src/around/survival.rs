@@ -1,7 +1,8 @@
 //! What is expected if a file expects nothing: every service keeps a replica and its data, and recovers.
 use std::ops::Range;
 
-use scenarios_core::known_images;
+use reports::internal::Roles;
+use scenarios_core::profile::{Clue, Role, data_of};
 use scenarios_core::runner::RunOutcome;
 use serde_json::{Value, json};
 use sim_core::internal::SortIndirect;
@@ -52,16 +53,20 @@ impl Survival {
     ) -> Vec<Survival> {
         let view = run.simulation.view();
         let mut all = Vec::new();
+        let roles = Roles::of(&run.recording, view);
         let completing = completing_services(&run.recording);
         for (id, service) in run.recording.census.services() {
-            if service.removed || service.mode.is_job() || service.desired() == 0 || completing.contains(&id)
+            if service.removed
+                || roles.get(&service.name) != Role::Serves
+                || service.desired() == 0
+                || completing.contains(&id)
             {
                 continue;
             }
-            let container =
-                view.store().and_then(|store| store.service(id)).map(|stored| &stored.spec.task.container);
-            let is_cache = container.is_some_and(|container| {
-                known_images::of_reference(&container.image).is_some_and(|image| image.is_cache_in(container))
+            let stored = view.store().and_then(|store| store.service(id));
+            let is_expendable = stored.is_some_and(|stored| {
+                let data = data_of(&stored.spec, view.setup());
+                data.clue != Clue::Default && !data.value.matters()
             });
             let has_data = view
                 .volumes()
@@ -71,7 +76,7 @@ impl Survival {
             let replicas =
                 if service.mode == ServiceMode::Global && !are_repaired { 1 } else { service.desired() };
             let needs = [
-                (has_data && !is_cache).then_some(Need::Data),
+                (has_data && !is_expendable).then_some(Need::Data),
                 Some(Need::Recovery(replicas)),
                 Some(Need::Replica),
             ];

@@ -89,6 +89,9 @@ pub struct Extensions {
     /// The `sites` of the scenario.
     #[doc(hidden)]
     pub sites: super::UserData,
+    /// What stack files say about their services beyond the specs.
+    #[doc(hidden)]
+    pub stated_profiles: super::UserData,
     /// The `controllers` of the scenario, with the interrupts of its timeline.
     #[doc(hidden)]
     pub controllers: super::UserData,

@@ -342,13 +342,14 @@ fn misconfigured_services(model: &Model, problems: &[&SettingsProblem]) -> Risk 
         scenario::without_event(model, first.code, &plain(text_with_full_names), timeline, &expectations);
     Risk {
         level: first.level,
+        at: first.at.clone(),
         why_no_fix,
         ..problem_without_fix(scenario, model, first.code, text, cause, cases)
     }
 }
 
 /// The case of a service that is down without any event, until an operator acts.
-fn down_case(service: &str, sites: Vec<String>, text: String) -> RiskCase {
+pub(super) fn down_case(service: &str, sites: Vec<String>, text: String) -> RiskCase {
     RiskCase {
         event: "none",
         lacks_registry: false,
@@ -373,7 +374,7 @@ fn down_case(service: &str, sites: Vec<String>, text: String) -> RiskCase {
 }
 
 /// A risk at the level of a problem, about the services of `cases`. Callers override what differs.
-fn problem_without_fix(
+pub(super) fn problem_without_fix(
     scenario: String,
     model: &Model,
     code: &'static str,
@@ -388,6 +389,8 @@ fn problem_without_fix(
         level: Level::Problem,
         is_of_data: false,
         is_inherent: false,
+        inherent: None,
+        at: None,
         is_accepted: code != REFUSED && model.input.accepted.has_all(&services, code),
         is_noticed: services.iter().any(is_noticed),
         is_need_assumed: model.is_need_assumed(services.iter().map(String::as_str)),

@@ -1,5 +1,5 @@
 //! Judges the notes of a run about the data of a service.
-use reports::internal::is_scratch;
+use reports::internal::MountUse;
 use sim_core::DataNote;
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::{DataCertainty, DataEvent, Storage};
@@ -32,7 +32,7 @@ pub(super) fn data_harm<'a>(
 fn judge_data_note<'a>(model: &Model, service: &Service, note: &'a DataNote) -> Option<DataHarm<'a>> {
     let opened = &note.fact.copy;
     let mut mounts = service.spec.task.container.mounts.iter().filter(|mount| mount.source == *opened.source);
-    if note.certainty != DataCertainty::Declared && mounts.any(is_scratch) {
+    if !service.has_data || note.certainty != DataCertainty::Declared && mounts.any(MountUse::is_expendable) {
         return None;
     }
     if let DataEvent::SecondWriter { outcome, .. } = &note.fact.event {

@@ -22,6 +22,8 @@ pub(super) enum Kind {
     ColdStart,
     /// The engines of all hosts with tasks shut down gracefully, and start again.
     EngineRestart,
+    /// The tasks of services fail once more than their restart policy allows, and are back in between.
+    TaskFailures,
     /// The tasks of services with data are replaced.
     Update,
     /// Services get an image that exits with an error.
@@ -46,6 +48,7 @@ impl Kind {
             | Kind::Drain
             | Kind::ColdStart
             | Kind::EngineRestart
+            | Kind::TaskFailures
             | Kind::Update => None,
         }
     }
@@ -61,8 +64,10 @@ pub(super) struct Event {
     pub(super) alike: Vec<String>,
     /// The node label that all its hosts have, and the value.
     pub(super) zone: Option<(String, String)>,
-    /// The services that it updates.
+    /// The services that it updates, or whose tasks fail.
     pub(super) services: Vec<String>,
+    /// How often those tasks fail.
+    pub(super) failures: u64,
     /// The nodes that take no new tasks meanwhile.
     pub(super) paused: Vec<String>,
     /// True if all registries are away meanwhile.
@@ -87,7 +92,12 @@ impl Event {
 
     /// False if only tasks and data are judged in it.
     pub(super) fn has_users(&self) -> bool {
-        !matches!(self.kind, Kind::Update | Kind::EngineRestart)
+        !matches!(self.kind, Kind::Update | Kind::EngineRestart | Kind::TaskFailures)
+    }
+
+    /// True if it ends all tasks of a service at once, so that only a lasting outage is harm.
+    pub(super) fn ends_all_tasks(&self) -> bool {
+        self.kind.is_restart() || self.kind == Kind::TaskFailures
     }
 
     /// The hosts that it hits or stands for.
@@ -125,6 +135,8 @@ impl Event {
             Kind::Loss | Kind::ColdStart => actions.push(Action::Crash(self.hosts.clone())),
             Kind::EngineRestart => actions.push(Action::Stop(self.hosts.clone())),
             Kind::Drain => actions.extend(set_availability(model, &self.hosts, Availability::Drain)),
+            Kind::TaskFailures => actions
+                .extend(self.services.iter().flat_map(|name| task_names(model, name)).map(Action::KillTask)),
             Kind::Update => actions.extend(self.services.iter().cloned().map(Action::ForceUpdate)),
             Kind::BrokenImage | Kind::MissingImage => {
                 for service in &self.services {
@@ -145,6 +157,7 @@ impl Event {
             Kind::Nothing
             | Kind::ColdStart
             | Kind::EngineRestart
+            | Kind::TaskFailures
             | Kind::Update
             | Kind::BrokenImage
             | Kind::MissingImage => Vec::new(),
@@ -162,6 +175,15 @@ impl Event {
         let images = images.filter(|_| self.lacks_registry).filter_map(|image| ImageReference::parse(image));
         let names: SortedSet<&str> = images.map(ImageReference::registry).collect();
         names.into_iter().map(|name| Action::Registry { name: name.to_owned(), is_reachable }).collect()
+    }
+}
+
+/// The name of each replica of a service, as faults take it.
+fn task_names(model: &Model, name: &str) -> Vec<String> {
+    let service = &model.services[name];
+    match service.spec.mode == ServiceMode::Global {
+        true => service.hosts.iter().map(|host| format!("{name}.{host}")).collect(),
+        false => (1..=service.hosts.len()).map(|slot| format!("{name}.{slot}")).collect(),
     }
 }
 
@@ -185,6 +207,12 @@ pub(super) fn all(model: &Model) -> Vec<Event> {
     let hosts: SortedSet<String> = judged.flat_map(|service| service.hosts.clone()).collect();
     if !hosts.is_empty() {
         events.push(Event { hosts: Vec::from_iter(hosts), ..Event::of(Kind::EngineRestart) });
+    }
+    let judged = model.services.iter().filter(|(_, service)| service.is_judged);
+    for (attempts, services) in
+        grouped(judged.filter_map(|(name, service)| Some((service.lasting_attempts()?, name.clone()))))
+    {
+        events.push(Event { services, failures: attempts + 1, ..Event::of(Kind::TaskFailures) });
     }
     events
 }

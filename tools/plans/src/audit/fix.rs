@@ -195,7 +195,8 @@ fn confirm_remedy(trials: &Trials<'_>, baseline: &[Case], row: &Row, subjects: &
             attempts.push(Attempt::run(trials, baseline, fix.clone(), target_events));
         }
         let attempt = attempts.last()?;
-        let remains = remaining.iter().filter_map(|subject| attempt.worst_harm(&part, subject)).max();
+        let remains =
+            remaining.iter().filter_map(|subject| attempt.worst_harm(trials.model, &part, subject)).max();
         let is_assumed_to_last = attempt.cases.iter().any(|case| {
             case.is_assumed_to_last
                 && Some(case.harm) == remains
@@ -272,9 +273,10 @@ impl Attempt {
     }
 
     /// The worst that a service, or the whole swarm, still suffers in the events of a row.
-    fn worst_harm(&self, row: &Row, name: &Subject) -> Option<Harm> {
+    fn worst_harm(&self, model: &Model, row: &Row, name: &Subject) -> Option<Harm> {
         let is_of_row = |case: &&Case| {
             self.target_events.contains(&case.event)
+                && !case.is_loss_of_cache(model)
                 && row.cases.iter().any(|row_case| row_case.service == case.service)
         };
         let harms = cases_of(&self.cases, name).filter(is_of_row).map(|case| case.harm);
@@ -290,7 +292,7 @@ impl Attempt {
         row: &Row,
         name: &Subject,
     ) -> Measurement<Option<Harm>, Harm> {
-        let worst = self.worst_harm(row, name);
+        let worst = self.worst_harm(trials.model, row, name);
         let no_quorum = self.cases.iter().map(|case| case.harm).find(|harm| *harm == Harm::NoQuorum);
         let (before, after) = match name.is_none() && row.cause == Cause::NoQuorum {
             true => (Some(Harm::NoQuorum), no_quorum),
@@ -302,13 +304,15 @@ impl Attempt {
                 !row.remedy.leaves_data_behind() && name.iter().all(|name| name == *service_name)
             })
             .find_map(|(service_name, service)| {
-                Some(data_harm(trials.model, service_name, service, &self.applied)?.harm)
+                let harm = data_harm(trials.model, service_name, service, &self.applied)?.harm;
+                (harm != Harm::DataLost || !service.is_cache()).then_some(harm)
             });
         // Harm to data may only remain if the same event did it before, and the row is about something else.
         let is_tolerable = |case: &&Case| {
             let is_same =
                 |old: &Case| (old.event, &old.service, old.harm) == (case.event, &case.service, case.harm);
-            (row.family != Family::Data || case.harm != row.harm()) && baseline.iter().any(is_same)
+            case.is_loss_of_cache(trials.model)
+                || (row.family != Family::Data || case.harm != row.harm()) && baseline.iter().any(is_same)
         };
         let by_events = cases_of(&self.cases, name).filter(|case| !is_tolerable(case)).map(|case| case.harm);
         let side_effect = by_events.chain(worst).chain(by_commands).find(|harm| harm.is_of_data());
@@ -358,7 +362,7 @@ fn candidate_fix(trials: &Trials<'_>, baseline: &[Case], row: &Row) -> (Fix, Sor
         let events = row.cases.iter().map(|case| case.event).collect();
         return (promotion(trials, baseline, &events).unwrap_or_default(), events);
     }
-    let fixer = Fixer::new(&trials.model.setup);
+    let fixer = Fixer::new(&trials.model.setup, &trials.model.profiles);
     let mut fix = Fix { prerequisites: row.prerequisites.clone(), ..Fix::default() };
     let mut events = SortedSet::new();
     for (name, case) in row.services() {

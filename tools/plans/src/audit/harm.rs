@@ -120,6 +120,11 @@ impl Case {
             && (self.harm == other.harm || !is_of_data && self.harm.class() >= other.harm.class())
     }
 
+    /// True if a service whose data may be lost starts without it.
+    pub(super) fn is_loss_of_cache(&self, model: &Model) -> bool {
+        self.harm == Harm::DataLost && self.service.iter().any(|name| model.services[name].is_cache())
+    }
+
     /// True if only requests show its harm.
     pub(super) fn needs_users(&self) -> bool {
         matches!(self.proof, Proof::Requests { .. })
@@ -203,9 +208,9 @@ pub(super) fn is_replaced_needlessly(service: &Service, event: &Event, outcome: 
 
 fn data_case(subject: Subject<'_>, event_index: usize) -> Option<Case> {
     let Subject { model, name, service, event, outcome } = subject;
-    // A broken program writes nothing, and where the old one comes back is what an update shows.
-    let DataHarm { harm, cause, note } =
-        data_harm(model, name, service, outcome).filter(|_| event.kind.bad_tag().is_none())?;
+    // A broken program writes nothing, and where a replaced task comes back is what an update shows.
+    let DataHarm { harm, cause, note } = data_harm(model, name, service, outcome)
+        .filter(|_| event.kind.bad_tag().is_none() && event.kind != Kind::TaskFailures)?;
     let place = note.fact.copy.source.to_string();
     Some(Case { place, ..Case::new(event_index, Some(name), harm, cause, Proof::Data) })
 }
@@ -261,7 +266,7 @@ fn outage_case(subject: Subject<'_>, event_index: usize, sites: &[(usize, Outage
     // An update is what plans are for, and no setting keeps a service up while all hosts are off. Whether the
     // scheduler then first tries nodes without the image is chance, which the assumptions say.
     let is_locked_out = event.kind == Kind::Update && service.starts_first() && is_locked_out(name, outcome);
-    if event.kind == Kind::Update && !is_locked_out || event.kind.is_restart() && is_short {
+    if event.kind == Kind::Update && !is_locked_out || event.ends_all_tasks() && is_short {
         return None;
     }
     let cause = if is_locked_out { Cause::StartFirst } else { subject.cause(harm, &evidence) };

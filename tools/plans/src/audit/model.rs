@@ -2,10 +2,9 @@
 use std::sync::Arc;
 
 use scenarios::Cluster;
-use scenarios::advice::internal::{is_migration, must_run_once};
-use scenarios::advice::keeps_data;
 use scenarios::cluster::secs;
-use scenarios::known_images::{self, ImagesFile};
+use scenarios::known_images::ImagesFile;
+use scenarios::profile::{Clue, Data, Profiles, Role};
 use scenarios::sites::{Importance, SiteModel, label_proxy};
 use sim_core::internal::SortIndirect;
 use sim_core::internal::obstacles::ObstacleTime;
@@ -19,17 +18,15 @@ use trials::internal::{Base, bring_up, remaining_obstacles, serving_replicas, st
 use super::dead::{self, LongRun, Symptom, TaskFailure};
 use super::seeds::SeededBases;
 pub(super) use super::service::Service;
-use super::service::has_fixed_identity;
 use super::settings::SettingsProblem;
 pub(super) use super::site::Site;
 use super::site::sites;
 use super::start::{Input, Start};
 use super::{sharing, trial};
-use crate::databases::Databases;
 use crate::error::PlanError;
 use crate::findings::{ReportedFinding, reach};
 use crate::inputs::{NODES_WITH_REQUESTS, checks, data_nodes};
-use crate::specs::{existing, runs_once};
+use crate::specs::existing;
 use crate::trial::eligible_nodes;
 use crate::trial::exits::has_ended_unhealthy;
 use crate::words::Names;
@@ -53,6 +50,7 @@ pub(super) struct Model {
     pub(super) managers: usize,
     pub(super) leader: Option<String>,
     pub(super) services: SortedMap<String, Service>,
+    pub(super) profiles: Profiles,
     pub(super) site_model: SiteModel,
     /// The sites that answer requests.
     pub(super) sites: Vec<Site>,
@@ -72,7 +70,9 @@ pub(super) struct Model {
     pub(super) obstacles: SortedMap<String, ObstacleTime>,
     /// The mistakes in the settings that keep services from working.
     pub(super) unreachable: Vec<SettingsProblem>,
-    /// The warnings about settings that nothing confirms.
+    /// The warnings about settings that get a row, although no fault shows them.
+    pub(super) warnings: Vec<SettingsProblem>,
+    /// The other warnings about settings, which nothing confirms.
     pub(super) suspect_settings: Vec<ReportedFinding>,
     /// Sentences about the health checks that are assumed to pass, or that ask a closed port.
     pub(super) notes_on_checks: Vec<String>,
@@ -134,12 +134,14 @@ impl Model {
         let notes_on_checks = checks::notes(real_specs, Names(input.stack.as_deref()), &setup);
         let long_run = LongRun::of(&cluster, &setup);
         let latest = long_run.as_ref().map_or(&cluster, |long_run| &long_run.cluster);
+        let profiles = Profiles::of(&existing_services(&with_values), &setup);
         let mut model = Model {
             is_assumed: input.is_assumed,
             is_large,
             hosts: ready_hosts(&cluster, &setup),
             managers: setup.managers().count(),
-            services: services(&cluster, &setup, &with_values, &input, long_run.as_ref()),
+            services: services(&cluster, &setup, &profiles, long_run.as_ref()),
+            profiles,
             site_model,
             sites: Vec::new(),
             broken_sites: Vec::new(),
@@ -150,6 +152,7 @@ impl Model {
             watched_until: latest.now().as_nanos() / 1_000_000_000,
             obstacles: remaining_obstacles(&latest.recording()),
             unreachable: Vec::new(),
+            warnings: Vec::new(),
             suspect_settings: Vec::new(),
             seeded_bases: SeededBases::default(),
             notes_on_checks,
@@ -250,7 +253,6 @@ impl Model {
             service.is_noticed = importance >= Importance::Assumed;
             service.is_need_assumed = importance == Importance::Assumed;
             service.is_data_needed = self.site_model.list.sites.iter().any(|site| site.data.contains(name));
-            service.callers = self.site_model.callers(name).keys().cloned().collect();
         }
     }
 
@@ -258,7 +260,7 @@ impl Model {
     fn find_judged(&mut self, settled: &Cluster, latest: &Cluster) {
         let serving = serving_replicas(settled);
         for (name, service) in &mut self.services {
-            if !service.is_noticed && runs_once(&service.spec) || self.input.is_assumed_proxy(name) {
+            if !service.is_noticed && is_meant_to_end(service) || self.input.is_assumed_proxy(name) {
                 continue;
             }
             service.is_judged =
@@ -393,32 +395,33 @@ fn ready_hosts(cluster: &Cluster, setup: &Setup) -> Vec<Host> {
     ready.map(host).collect()
 }
 
-/// All services but jobs, by name. `with_values` is the set-up with the values of variables and commands.
+/// True if a service runs once, or is stated to run periodically. Whether others do is left to their tasks.
+pub(super) fn is_meant_to_end(service: &Service) -> bool {
+    let role = &service.profile.role;
+    role.value == Role::RunsOnce || role.value != Role::Serves && role.clue == Clue::Stated
+}
+
+/// All services but jobs, by name.
 fn services(
     cluster: &Cluster,
     setup: &Setup,
-    with_values: &Setup,
-    input: &Input,
+    profiles: &Profiles,
     long_run: Option<&LongRun>,
 ) -> SortedMap<String, Service> {
-    let databases = Databases::of(existing(with_values), setup, &input.unknown);
-    let with_values: SortedMap<&str, &ServiceCreate> =
-        existing(with_values).map(|create| (create.spec.annotations.name.as_str(), create)).collect();
     let view = cluster.simulation().view();
     let Some(store) = cluster.store() else { return SortedMap::new() };
     let name_of = |host: HostId| view.host_name(host).to_owned();
     let service = |stored: &Arc<sim_core::model::Service>| {
         let name = stored.name();
         let spec = &stored.spec;
-        let create = *with_values.get(name)?;
+        let profile = profiles.get(name)?;
         let container = &spec.task.container;
-        let known = known_images::of_reference(&container.image).map(|known| known.name());
         let second_writer = setup.extensions().data_of(&container.image).and_then(|data| data.second_writer);
         let hosts = trial::hosts_of(cluster, name);
         let eligible: Vec<String> =
             eligible_nodes(stored, store, view.seed()).map(|node| name_of(node.host)).collect();
         let storages = || cluster.volumes().replicas_of(name).map(|replica| replica.copy.storage);
-        let has_local_data = storages().any(sharing::is_local);
+        let has_local_data = profile.data.value.matters() && storages().any(sharing::is_local);
         let service = Service {
             id: stored.id,
             can_leave_data: has_local_data && eligible.iter().any(|host| !hosts.contains(host)),
@@ -429,17 +432,14 @@ fn services(
             unclear_data: None,
             is_judged: false,
             is_proxy: label_proxy(spec, setup).is_some(),
-            has_data: keeps_data(setup, spec),
+            profile: profile.clone(),
+            has_data: profile.data.value.is_protected(),
             has_shared_data: storages().any(sharing::is_shared),
             is_database: second_writer.is_some_and(|writer| writer != SecondWriter::Shares)
-                && !matches!(known, Some("redis" | "valkey")),
-            must_run_once: must_run_once(&create.spec, setup) || has_fixed_identity(&create.spec),
-            is_migration: is_migration(&create.spec),
-            may_migrate_data: databases.may_be_migrated_by(create),
+                && profile.data.value == Data::Lasting,
             has_users: false,
             has_fixed_users: false,
             is_data_needed: false,
-            callers: SortedSet::new(),
             is_noticed: false,
             is_need_assumed: false,
         };

@@ -8,19 +8,17 @@
 use std::sync::Arc;
 
 use scenarios::Cluster;
-use scenarios::cluster::{Harness, secs};
+use scenarios::cluster::Harness;
 use scenarios::dump::{DumpedService, DumpedTask};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::{HostId, Service, ServiceMode, Setup, TaskState};
 use sim_core::policy::{NodeView, PlacementPolicy, Rank, TaskView};
 use sim_core::record::Keep;
-use trials::internal::bring_up;
 
 use crate::inputs::assumed::dump::running_task;
-use crate::inputs::assumed::is_same;
 use crate::specs::check_never_passes;
-use crate::trial::{Refusal, deploy_stack};
+use crate::trial::{DeployingNodeTrial, Refusal, deploy_all};
 
 /// Deploys the stacks of an audit again and again, with different services on the leader.
 #[derive(Clone)]
@@ -50,6 +48,11 @@ impl Placer {
         deploy_all(&mut cluster, &setup, &deploys)?;
         let leader = cluster.leader().unwrap_or_default().to_owned();
         Ok(Placer { setup, deploys, leader, usual: Placement::of(&cluster) })
+    }
+
+    /// The result of the trial in which only the deploying node has what is probably local.
+    pub(super) fn try_on_deploying_node(&self) -> DeployingNodeTrial {
+        DeployingNodeTrial::run(&self.setup, &self.deploys)
     }
 
     /// A placement in which a service has its only task on the leader only if no other node runs it.
@@ -164,24 +167,6 @@ impl PlacementPolicy for Steering {
             .lowest("usual tasks", usual_tasks.len())
             .lowest("all tasks", node.tasks())
     }
-}
-
-/// Lets the scheduler place the tasks of all stacks. An error has the index of its stack.
-fn deploy_all(cluster: &mut Cluster, setup: &Setup, deploys: &[StackDeploy]) -> Result<(), (usize, Refusal)> {
-    let existing = &setup.initial.existing;
-    for (index, deploy) in deploys.iter().enumerate() {
-        let mut deploy = deploy.clone();
-        let exists = |name: &str| cluster.store().is_some_and(|store| store.network_by_name(name).is_some());
-        let is_provided = |name: &str| existing.networks.iter().any(|known| known.annotations.name == name);
-        deploy
-            .networks
-            .retain(|network| !exists(&network.annotations.name) && !is_provided(&network.annotations.name));
-        deploy.files.retain(|file| !existing.files.iter().any(|known| is_same(file, known)));
-        deploy_stack(cluster, deploy).map_err(|refusal| (index, refusal))?;
-        cluster.run_for(secs(1));
-    }
-    bring_up(cluster);
-    Ok(())
 }
 
 /// The hosts of the tasks of a service that have not been rejected or ended. Tasks that are still starting are left out if they may

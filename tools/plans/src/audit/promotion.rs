@@ -19,7 +19,7 @@ const MANAGERS_MAX: usize = 7;
 pub(super) fn promotion(trials: &Trials<'_>, baseline: &[Case], events: &SortedSet<usize>) -> Option<Fix> {
     let model = trials.model;
     let workers = workers_to_promote(model, &trials.events)?;
-    let fixer = Fixer::new(&model.setup);
+    let fixer = Fixer::new(&model.setup, &model.profiles);
     let mut changes = Vec::new();
     for (name, service) in
         model.services.iter().filter(|(_, service)| service.is_judged && !service.is_pinned())

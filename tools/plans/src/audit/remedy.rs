@@ -1,11 +1,13 @@
-//! What may help against a cause, as docker commands. Nothing here starts a second task of a service with data, or moves one.
+//! What may help against a cause, as docker commands. Each remedy passes through the judge of advice.
 //!
 //! The repair of an obstacle comes from the table of [`repairs_for`]. The other remedies let a service outlast an event whose
 //! obstacles no setting removes, or protect its data.
+use reports::internal::Danger;
 use scenarios::advice::internal::named::{HEALTH_CHECK, ROLL_BACK_ON_FAILURE, SECOND_REPLICA, START_FIRST};
-use scenarios::advice::internal::{has_socket, repairs_for};
-use scenarios::advice::{Rule, ServiceOption, SettingValue};
+use scenarios::advice::internal::repairs_for;
+use scenarios::advice::{DataRisk, Rule, ServiceOption, SettingValue};
 use scenarios::shell::quote;
+use scenarios::sites::has_socket;
 use sim_core::internal::obstacles::UpdateReaction;
 use sim_core::model::command::{ClientWait, ServiceCreate};
 use sim_core::model::spec::MountKind;
@@ -83,18 +85,16 @@ impl RepairSetting {
 /// The settings from the table of repairs that apply to the obstacle of a case, and are safe for its service.
 pub(super) fn repair_settings(model: &Model, fixer: &Fixer<'_>, case: &Case) -> Vec<RepairSetting> {
     let Some(service) = case.service.as_ref().map(|name| &model.services[name]) else { return Vec::new() };
-    // Only a single replica can be pinned to its data, and a migration must not be repeated.
-    if service.can_leave_data && service.hosts.len() > 1 || service.is_migration && !service.has_users {
-        return Vec::new();
-    }
-    let mut circumstances = Circumstances { has_users: service.has_users, ..Circumstances::default() };
+    let mut circumstances = Circumstances {
+        has_users: service.has_users,
+        may_leave_data: service.may_leave_data(),
+        ..Circumstances::default()
+    };
     if let Some(UpdateReaction::AfterMonitor { ran_for, .. }) = case.evidence.reaction {
         circumstances.ran_for = Some(ran_for);
     }
     let repairs = match (case.cause, case.evidence.reaction, case.evidence.reason()) {
-        (Cause::ShortMonitor | Cause::NoRollback, Some(reaction), _)
-            if service.rolls_back() && !service.may_migrate_data =>
-        {
+        (Cause::ShortMonitor | Cause::NoRollback, Some(reaction), _) if service.rolls_back() => {
             repairs_for(reaction)
         }
         (Cause::NotRestarted | Cause::SingleReplica | Cause::TasksFail | Cause::Other, _, Some(obstacle)) => {
@@ -167,6 +167,8 @@ pub(super) enum Reason {
     FixedUsers,
     /// A pin would take sites down with its node, for data that they do not need.
     PinHarmsSites,
+    /// Its data may be lost.
+    IsCache,
     NoneKnown,
 }
 
@@ -176,15 +178,19 @@ impl Remedy {
         let Some(name) = &case.service else { return Remedy::Promote };
         let service = &model.services[name];
         let remedy = if repair.is_empty() { Remedy::for_cause(model, service, case) } else { Remedy::Repair };
-        if matches!(remedy, Remedy::Promote | Remedy::Withheld(_)) {
+        if case.is_loss_of_cache(model) {
+            Remedy::Withheld(Reason::IsCache)
+        } else if matches!(remedy, Remedy::Promote | Remedy::Withheld(_)) {
             remedy
+        } else if let Some(reason) = remedy.risks().into_iter().find_map(|risk| service.why_not(risk)) {
+            Remedy::Withheld(reason)
         } else if service.has_fixed_users && remedy.places_tasks() {
             Remedy::Withheld(Reason::FixedUsers)
         } else if remedy.pins(service) && service.is_better_unpinned() {
             Remedy::Withheld(Reason::PinHarmsSites)
         } else if remedy.leaves_data_behind() {
             remedy
-        } else if super::harm::loses_data_on_restart(baseline, name) {
+        } else if !service.is_cache() && super::harm::loses_data_on_restart(baseline, name) {
             Remedy::Withheld(Reason::LosesDataOnRestart)
         } else if remedy.pins(service) && service.unclear_data.is_some() {
             Remedy::Withheld(Reason::UnclearData)
@@ -193,20 +199,21 @@ impl Remedy {
         }
     }
 
-    /// The usual remedy for the cause of a case, unless it is unsafe for this service.
+    /// The usual remedy for the cause of a case, or the next best if the judge of advice withholds that.
     fn for_cause(model: &Model, service: &Service, case: &Case) -> Self {
         let is_single = service.spec.mode == ServiceMode::Replicated { replicas: 1 };
         let if_single_replica =
             |remedy| if is_single { remedy } else { Remedy::Withheld(Reason::DataPerReplica) };
-        let if_safe_twice = |remedy| match service.why_not_twice() {
+        let if_safe_twice = |remedy| match service.why_not(DataRisk::Concurrency) {
             Some(reason) => Remedy::Withheld(reason),
             None if service.spec.mode == ServiceMode::Global => Remedy::Withheld(Reason::NoneKnown),
             None => remedy,
         };
-        let can_start_first =
-            service.why_not_twice().is_none() && !service.has_host_port() && !service.starts_first();
-        // With start-first, a health check lets the old and the new task overlap for longer.
-        let may_overlap = service.why_not_twice().is_none() || !service.has_data && service.hosts.len() > 1;
+        let can_start_first = service.why_not(DataRisk::Concurrency).is_none()
+            && !service.has_host_port()
+            && !service.starts_first();
+        let may_overlap = service.why_not(DataRisk::Overlap).is_none();
+        let may_migrate_data = service.why_not(DataRisk::Downgrade).is_some();
         let lacks_only_check =
             may_overlap && service.starts_first() && !has_effective_check(&model.setup, &service.spec);
         let gets_requests_too_early =
@@ -223,7 +230,7 @@ impl Remedy {
             Cause::HostPort if is_single => Remedy::Pin,
             Cause::HostPort => Remedy::Withheld(Reason::FixedUsers),
             Cause::NoQuorum => Remedy::Promote,
-            Cause::NotRestarted if service.is_migration && !service.has_users => {
+            Cause::NotRestarted if service.why_not(DataRisk::Repetition).is_some() => {
                 Remedy::Withheld(Reason::IsMigration)
             }
             Cause::NotRestarted if service.can_leave_data && !is_single => {
@@ -244,18 +251,17 @@ impl Remedy {
             Cause::SingleReplica | Cause::NoImage | Cause::NoRoom if is_single => {
                 if_safe_twice(Remedy::SecondReplica)
             }
-            Cause::Together if service.has_data => Remedy::Withheld(Reason::HasData),
             Cause::Together => Remedy::Spread,
             Cause::NoRollback | Cause::SlowRollback | Cause::ShortMonitor if can_start_first => {
-                match service.may_migrate_data {
+                match may_migrate_data {
                     true => Remedy::StartFirst,
                     false => Remedy::RollbackStartFirst,
                 }
             }
-            Cause::NoRollback if service.may_migrate_data && lacks_only_check => Remedy::HealthCheck,
+            Cause::NoRollback if may_migrate_data && lacks_only_check => Remedy::HealthCheck,
             Cause::SlowRollback | Cause::ShortMonitor if lacks_only_check => Remedy::HealthCheck,
-            Cause::NoRollback if service.may_migrate_data && can_keep_old_tasks => Remedy::Pause,
-            Cause::NoRollback if service.may_migrate_data => Remedy::Withheld(Reason::MayMigrateData),
+            Cause::NoRollback if may_migrate_data && can_keep_old_tasks => Remedy::Pause,
+            Cause::NoRollback if may_migrate_data => Remedy::Withheld(Reason::MayMigrateData),
             Cause::NoRollback if service.rolls_back() => Remedy::Withheld(Reason::NoneKnown),
             Cause::NoRollback => Remedy::Rollback,
             Cause::SlowRollback | Cause::ShortMonitor => if_safe_twice(Remedy::Withheld(Reason::NoneKnown)),
@@ -335,6 +341,14 @@ impl Remedy {
             | Remedy::Pause
             | Remedy::Withheld(_) => Vec::new(),
         }
+    }
+
+    /// All that it can do to a service. The settings of a repair have been judged one by one.
+    pub(super) fn risks(self) -> Vec<DataRisk> {
+        let mut risks: Vec<DataRisk> = self.rules().into_iter().flat_map(Rule::risks).collect();
+        risks.extend((self == Remedy::Loosen).then_some(DataRisk::Concurrency));
+        risks.extend(matches!(self, Remedy::Loosen | Remedy::Spread).then_some(DataRisk::Relocation));
+        risks
     }
 
     /// The flags of its rules, but for the command of a health check. None if they are not safe for a service.
@@ -490,14 +504,14 @@ impl Service {
         }
     }
 
-    /// Why two of its tasks should not run at once, if they do not already.
-    fn why_not_twice(&self) -> Option<Reason> {
-        let serves = self.is_proxy || self.has_users || !self.callers.is_empty() || self.hosts.len() > 1;
-        match (self.has_data, serves && !self.must_run_once) {
-            (true, _) => Some(Reason::HasData),
-            (false, false) => Some(Reason::MayRunOnce),
-            (false, true) => None,
-        }
+    /// Why the judge of advice withholds a change with this risk.
+    fn why_not(&self, risk: DataRisk) -> Option<Reason> {
+        Some(match self.withheld(risk)?.danger {
+            Danger::Data => Reason::HasData,
+            Danger::SecondTask => Reason::MayRunOnce,
+            Danger::Downgrade => Reason::MayMigrateData,
+            Danger::Repetition => Reason::IsMigration,
+        })
     }
 
     /// True if it mounts something of its node that other nodes may not have.

@@ -1,17 +1,18 @@
 //! Merges cases with one cause into rows, tries a remedy for each, and ranks them.
 use std::cmp::Reverse;
 
+use scenarios::profile::Data;
 use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::constraint;
 
-use super::Trials;
 use super::events::{Event, Kind};
 use super::fix::{self, Fix};
 use super::harm::{Case, Cause, Harm, Length};
 use super::model::{Model, Service};
 use super::remedy::{Reason, Remedy, RepairSetting, repair_settings};
 use super::room::Shortage;
+use super::{Inherent, Trials};
 use crate::findings::Level;
 use crate::findings::inherent::Outage;
 use crate::fixes::Fixer;
@@ -25,6 +26,7 @@ pub(super) enum Family {
     Node,
     ColdStart,
     EngineRestart,
+    TaskFailures,
     Release,
     Registry,
 }
@@ -86,9 +88,14 @@ impl Row {
         self.services().iter().any(|(name, _)| model.services[*name].is_noticed)
     }
 
-    /// True if it comes with having one node, or with a service that has data.
-    pub(super) fn is_inherent(&self, model: &Model) -> bool {
-        self.cases.iter().all(|case| is_inherent(model, case, self.remedy))
+    /// What it comes with, if no setting avoids it.
+    pub(super) fn inherent(&self, model: &Model) -> Option<Inherent> {
+        self.cases.iter().map(|case| inherent(model, case, self.remedy)).min().flatten()
+    }
+
+    /// True if one of its services has data that must last.
+    fn has_lasting_data(&self, model: &Model) -> bool {
+        self.services().iter().any(|(name, _)| model.services[*name].profile.data.value == Data::Lasting)
     }
 
     /// Its severity. Problems are certain harm to data, and lasting outages that users notice.
@@ -96,11 +103,13 @@ impl Row {
         // What a restart of the engine does depends on how fast programs stop, and on their exit codes.
         let is_certain = !self.rests_on_assumption
             && !self.is_need_assumed(model)
-            && !matches!(self.family, Family::Registry | Family::EngineRestart);
+            && !matches!(self.family, Family::Registry | Family::EngineRestart | Family::TaskFailures);
         let is_database = self.services().iter().any(|(name, _)| model.services[*name].is_database);
         match self.harm() {
-            _ if self.is_inherent(model) => Level::Note,
-            Harm::DataLost if self.cause == Cause::HostPath => Level::Warning,
+            _ if self.inherent(model).is_some() => Level::Note,
+            Harm::DataLost if self.cause == Cause::HostPath || !self.has_lasting_data(model) => {
+                Level::Warning
+            }
             Harm::DataLost if self.cause == Cause::InContainer && !is_database => Level::Warning,
             Harm::DataLost | Harm::DataDamaged => Level::Problem,
             Harm::Down(Length::Seconds(_)) if !self.is_noticed(model) && self.without_registry.is_none() => {
@@ -137,6 +146,7 @@ pub(super) fn ranked(trials: &Trials<'_>, rows: Vec<Row>) -> Vec<Row> {
 struct Urgency {
     is_avoidable: bool,
     level: Level,
+    /// True for harm to data, unless that is the loss of data which need not last.
     is_of_data: bool,
     /// True for an outage that users notice, or that lasts because the quorum is lost.
     is_major_outage: bool,
@@ -155,9 +165,9 @@ impl Urgency {
         let is_noticed_outage = row.is_noticed(model) && matches!(harm, Harm::Down(_));
         let has_proxy = row.services().iter().any(|(name, _)| model.services[*name].is_proxy);
         Urgency {
-            is_avoidable: !row.is_inherent(model),
+            is_avoidable: row.inherent(model).is_none(),
             level: row.level(model),
-            is_of_data: harm.is_of_data(),
+            is_of_data: harm.is_of_data() && (harm != Harm::DataLost || row.has_lasting_data(model)),
             is_major_outage: is_noticed_outage || row.cause == Cause::NoQuorum && is_lasting,
             is_single_fault: row.family != Family::Registry,
             is_lasting,
@@ -169,14 +179,20 @@ impl Urgency {
     }
 }
 
-/// True if no setting avoids a case: a bad release of a service with data, or the loss of the only node.
-fn is_inherent(model: &Model, case: &Case, remedy: Remedy) -> bool {
-    let Some(name) = &case.service else { return false };
+/// What a case comes with, if no setting avoids it.
+fn inherent(model: &Model, case: &Case, remedy: Remedy) -> Option<Inherent> {
+    let spec = &model.services[case.service.as_ref()?].spec;
     if matches!(case.cause, Cause::NoRollback | Cause::ShortMonitor | Cause::SlowRollback) {
         let is_avoidable = !matches!(remedy, Remedy::Withheld(Reason::MayMigrateData | Reason::HasData));
-        return Outage::Release { spec: &model.services[name].spec, is_avoidable }.is_inherent(&model.setup);
+        Outage::Release { spec, is_avoidable }.is_inherent(&model.setup).then_some(Inherent::ReleaseWithData)
+    } else if case.is_loss_of_cache(model) {
+        Some(Inherent::LostCache)
+    } else if case.cause == Cause::StaleRoute && remedy == Remedy::Withheld(Reason::NoneKnown) {
+        matches!(case.harm, Harm::Errors(Length::Seconds(_))).then_some(Inherent::LostReplica)
+    } else {
+        (case.cause == Cause::Tied && Outage::TiedToNode.is_inherent(&model.setup))
+            .then_some(Inherent::OnlyNode)
     }
-    case.cause == Cause::Tied && Outage::TiedToNode.is_inherent(&model.setup)
 }
 
 pub(super) fn family(case: &Case, event: &Event) -> Family {
@@ -186,6 +202,7 @@ pub(super) fn family(case: &Case, event: &Event) -> Family {
         Kind::Nothing | Kind::Loss | Kind::Drain => Family::Node,
         Kind::ColdStart => Family::ColdStart,
         Kind::EngineRestart => Family::EngineRestart,
+        Kind::TaskFailures => Family::TaskFailures,
         Kind::Update | Kind::BrokenImage | Kind::MissingImage => Family::Release,
     }
 }
@@ -196,9 +213,12 @@ pub(super) fn uncovered_cases<'a>(events: &[Event], cases: &'a [Case]) -> Vec<&'
     cases.iter().for_each(|case| by_service.entry(&case.service).or_default().push(case));
     let is_covered = |case: &Case| {
         let covers = |other: &&Case| {
-            if events[case.event].kind == Kind::EngineRestart {
+            // Any other event is likelier than a restart of the engines, and that is likelier than many failures.
+            let rank =
+                |kind| [Kind::EngineRestart, Kind::TaskFailures].iter().position(|listed| *listed == kind);
+            if let Some(own_rank) = rank(events[case.event].kind) {
                 let event = &events[other.event];
-                return event.kind != Kind::EngineRestart
+                return rank(event.kind) < Some(own_rank)
                     && !event.lacks_registry
                     && other.cause == case.cause
                     && other.is_as_bad_as(case);
@@ -224,7 +244,7 @@ pub(super) fn group_into_rows(trials: &Trials<'_>, baseline: &[Case]) -> Vec<Row
     cases.sort_indirect_by_key(|case| {
         (Reverse((case.harm.class(), is_noticed(case), case.harm)), events[case.event].kind)
     });
-    let fixer = Fixer::new(&model.setup);
+    let fixer = Fixer::new(&model.setup, &model.profiles);
     let mut remedies = SortedMap::new();
     let mut worst_classes = SortedMap::new();
     let mut rows: SortedMap<_, Vec<Case>> = SortedMap::new();
@@ -251,17 +271,22 @@ pub(super) fn group_into_rows(trials: &Trials<'_>, baseline: &[Case]) -> Vec<Row
         // A proxy that takes its sites with it has a row of its own, and so have databases.
         let kind = service.map(|service| {
             let is_apart = match family {
-                Family::Data => cause == Cause::InContainer && service.is_database,
-                Family::Node | Family::ColdStart | Family::EngineRestart | Family::Release => {
-                    service.is_proxy && class > Harm::NoQuorum
+                Family::Data => {
+                    cause == Cause::InContainer && service.is_database
+                        || service.profile.data.value == Data::Lasting && cause == Cause::LocalVolume
                 }
+                Family::Node
+                | Family::ColdStart
+                | Family::EngineRestart
+                | Family::TaskFailures
+                | Family::Release => service.is_proxy && class > Harm::NoQuorum,
                 Family::Registry => false,
             };
             // These causes are worded from their obstacle.
             let obstacle =
                 case.evidence.reason().filter(|_| matches!(cause, Cause::TasksFail | Cause::Other));
             let story = (&case.lost_node, case.evidence.provider, obstacle.map(|obstacle| obstacle.kind()));
-            (class, is_apart, is_inherent(model, case, remedy), story)
+            (class, is_apart, inherent(model, case, remedy), story)
         });
         // A lost quorum is a risk of the swarm, whichever services it stops.
         let owner = case.service.as_deref().filter(|_| cause != Cause::NoQuorum);

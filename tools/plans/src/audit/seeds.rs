@@ -134,7 +134,7 @@ impl Trials<'_> {
         let mut spared = event.services.iter().filter(|name| !harmed.contains(&Some(name)));
         match event.kind {
             // No node has a missing tag, so neither ties nor timing decide what its release does.
-            Kind::Nothing | Kind::MissingImage => false,
+            Kind::Nothing | Kind::MissingImage | Kind::TaskFailures => false,
             Kind::Loss | Kind::Drain | Kind::ColdStart | Kind::EngineRestart => {
                 hits_tasks && harmed.is_empty() && !event.lacks_registry
             }
@@ -231,7 +231,7 @@ impl Trials<'_> {
 /// With how many seeds an event is tried, unless it is the election.
 fn seed_count(kind: Kind) -> u64 {
     match kind {
-        Kind::BrokenImage | Kind::MissingImage | Kind::EngineRestart => SEEDS_MIN,
+        Kind::BrokenImage | Kind::MissingImage | Kind::EngineRestart | Kind::TaskFailures => SEEDS_MIN,
         Kind::Nothing | Kind::Loss | Kind::Drain | Kind::ColdStart | Kind::Update => SEEDS,
     }
 }

@@ -1,13 +1,19 @@
 //! What an audit knows about one service of the settled cluster.
 use std::sync::Arc;
 
-use sim_core::kernel::SortedSet;
+use reports::internal::Withheld;
+use scenarios::advice::DataRisk;
+use scenarios::advice::internal::{Situation, withheld};
+use scenarios::profile::{Data, Profile};
+use sim_core::kernel::SimDuration;
 use sim_core::model::{FailureAction, PublishMode, RestartCondition, ServiceId, ServiceMode, ServiceSpec};
 
 use crate::specs::{restart_policy, starts_first};
 
-/// The ends of the names of variables and options that identify a member of a cluster, without their separators.
-const IDENTITY_SUFFIXES: [&str; 6] = ["nodeid", "brokerid", "serverid", "memberid", "myid", "nodename"];
+/// Failures that are closer together than this are a crash loop. A longer `window` also adds up separate incidents.
+const WINDOW_OF_INCIDENTS: SimDuration = SimDuration::from_secs(86_400);
+/// The highest `max_attempts` that an audit uses up.
+const ATTEMPTS_MAX: u64 = 20;
 
 pub(super) struct Service {
     pub(super) id: ServiceId,
@@ -21,6 +27,8 @@ pub(super) struct Service {
     /// False if it has no task, is not meant to last, or is only assumed.
     pub(super) is_judged: bool,
     pub(super) is_proxy: bool,
+    pub(super) profile: Profile,
+    /// True if its profile has data or a cache.
     pub(super) has_data: bool,
     /// True if its tasks find the same data on all nodes.
     pub(super) has_shared_data: bool,
@@ -30,20 +38,12 @@ pub(super) struct Service {
     pub(super) unclear_data: Option<String>,
     /// True if its image is a database or the like, whose data is never meant to be lost.
     pub(super) is_database: bool,
-    /// True if two of its tasks may get in each other's way.
-    pub(super) must_run_once: bool,
-    /// True if it looks as if it migrates a database when it starts.
-    pub(super) is_migration: bool,
-    /// True if a new version may migrate data, its own or that of a database.
-    pub(super) may_migrate_data: bool,
     /// True if requests from outside go to it or through it.
     pub(super) has_users: bool,
     /// True if users reach it by a port in host mode, and do not follow its tasks to other nodes.
     pub(super) has_fixed_users: bool,
     /// True if a site needs its data.
     pub(super) is_data_needed: bool,
-    /// The services that need it directly.
-    pub(super) callers: SortedSet<String>,
     /// True if a site needs it.
     pub(super) is_noticed: bool,
     /// True if sites are only assumed to need it.
@@ -51,6 +51,36 @@ pub(super) struct Service {
 }
 
 impl Service {
+    /// Why a change with this risk is not advised for it. An audit pins a single replica itself.
+    pub(super) fn withheld(&self, risk: DataRisk) -> Option<Withheld> {
+        let situation = Situation {
+            may_leave_data: self.may_leave_data(),
+            has_users: self.has_users,
+            ..Situation::of([&*self.spec])
+        };
+        withheld(risk, &self.profile, situation)
+    }
+
+    /// True if a further task could start without its data, and no pin can prevent that.
+    pub(super) fn may_leave_data(&self) -> bool {
+        self.can_leave_data && self.hosts.len() > 1
+    }
+
+    /// True if the loss of its data is no harm.
+    pub(super) fn is_cache(&self) -> bool {
+        self.profile.data.value == Data::Cache
+    }
+
+    /// Its `max_attempts`, if separate incidents use them up, and a trial can do so.
+    pub(super) fn lasting_attempts(&self) -> Option<u64> {
+        let policy = restart_policy(&self.spec.task);
+        let adds_up = policy.window.is_none_or(|window| window.is_zero() || window >= WINDOW_OF_INCIDENTS);
+        (policy.condition != RestartCondition::None
+            && adds_up
+            && (1..=ATTEMPTS_MAX).contains(&policy.max_attempts))
+        .then_some(policy.max_attempts)
+    }
+
     pub(super) fn starts_first(&self) -> bool {
         starts_first(&self.spec)
     }
@@ -105,18 +135,4 @@ impl Service {
         let policy = restart_policy(&self.spec.task);
         policy.condition != RestartCondition::None && policy.max_attempts == 0
     }
-}
-
-/// True if a variable or an option gives the only replica an identity that a second one would share, such as `--node-id 0`.
-pub(super) fn has_fixed_identity(spec: &ServiceSpec) -> bool {
-    let container = &spec.task.container;
-    let words = container.command.iter().chain(&container.args).flat_map(|line| line.split_whitespace());
-    // A template gives each task its own value.
-    let variables = container.env.iter().map(String::as_str).filter(|variable| !variable.contains("{{"));
-    let names_identity = |setting: &str| {
-        let name =
-            setting.split('=').next().unwrap_or_default().replace(['-', '_', '.'], "").to_ascii_lowercase();
-        IDENTITY_SUFFIXES.iter().any(|suffix| name.ends_with(suffix))
-    };
-    spec.mode == (ServiceMode::Replicated { replicas: 1 }) && variables.chain(words).any(names_identity)
 }

@@ -3,7 +3,8 @@ use sim_core::model::command::ServiceCreate;
 
 use super::model::Model;
 use crate::findings::kinds::{
-    check_fails, no_route, placeholder_check, proxy_network, proxy_settings, variable_missing, volume_suspect,
+    check_fails, image_of_client, no_route, path_of_client, placeholder_check, proxy_network, proxy_settings,
+    separate_stores, variable_missing, volume_suspect,
 };
 use crate::findings::settings::Settings;
 use crate::findings::{Level, ReportedFinding};
@@ -16,6 +17,10 @@ const FATAL_CODES: [&str; 5] = [
     variable_missing::KIND.code,
     volume_suspect::KIND.code,
 ];
+
+/// The kinds of warnings that get a row, although no fault shows them.
+const ROW_CODES: [&str; 3] =
+    [separate_stores::KIND.code, image_of_client::KIND.code, path_of_client::KIND.code];
 
 /// A mistake that the settings show.
 pub(super) struct SettingsProblem {
@@ -48,9 +53,12 @@ impl Model {
         let [with_full_names, with_short_names] =
             ["", input.stack.as_deref().unwrap_or_default()].map(|stack| settings.findings(stack));
         for (full, mut finding) in with_full_names.into_iter().zip(with_short_names) {
-            finding.service = full.finding.service;
+            finding.service.clone_from(&full.service);
+            finding.at = self.input.sources.iter().find_map(|source| source.locate(&full.keys));
             if finding.level == Level::Problem || self.confirms_warning(&finding, services) {
                 self.unreachable.push(SettingsProblem { finding, text_with_full_names: full.finding.text });
+            } else if finding.level == Level::Warning && ROW_CODES.contains(&finding.code) {
+                self.warnings.push(SettingsProblem { finding, text_with_full_names: full.finding.text });
             } else if finding.level == Level::Warning
                 && !input.accepted.has(finding.service.as_deref(), finding.code)
             {

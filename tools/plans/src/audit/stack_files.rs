@@ -3,6 +3,7 @@ use std::sync::Arc;
 
 use scenarios::dump::DumpedService;
 use scenarios::known_images;
+use scenarios::profile::Statements;
 use scenarios::sites::SiteHints;
 use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::model::command::StackDeploy;
@@ -15,9 +16,10 @@ use crate::error::PlanError;
 use crate::inputs::assumed::dump::{add_proxies, complete, network, proxy_images};
 use crate::inputs::assumed::{self, is_same, provide_prerequisites};
 use crate::inputs::labels::stack_in_labels;
+use crate::inputs::local::LocalParts;
 use crate::inputs::nearby::NearbyFiles;
 use crate::inputs::sites::add_hints;
-use crate::inputs::stated::{ClusterFlags, StatedCluster};
+use crate::inputs::stated::{self, ClusterFlags, StatedCluster};
 use crate::inputs::{Assumptions, NAME_MAX, ReadStack, StackSource, checks, read_stack, required};
 use crate::unknown::Unknown;
 use crate::words::key;
@@ -26,11 +28,13 @@ use crate::words::key;
 /// other one remains.
 pub(super) fn deployed(stacks: &[AuditedStack<'_>], options: &AuditOptions) -> Result<Input, PlanError> {
     let mut unknown = Unknown::default();
-    let ReadStacks { mut read, uncertain, mut refused, hints, mut sources } = read_all(stacks, &mut unknown)?;
+    let ReadStacks { mut read, uncertain, mut refused, hints, statements, mut sources } =
+        read_all(stacks, &mut unknown)?;
     let stated = stated_cluster(&read, options)?;
     // Each refusal removes a stack, and the others are deployed to a new cluster.
     loop {
-        let (setup, assumptions) = assumed_cluster(&read, &stated, &unknown, options)?;
+        let (setup, assumptions, local_parts) =
+            assumed_cluster(&read, (&stated, &statements), &unknown, options)?;
         let deploys: Vec<StackDeploy> = read.iter().map(|stack| stack.deploy.clone()).collect();
         match Placer::deploy(Arc::clone(&setup), deploys) {
             Ok(placer) => {
@@ -41,6 +45,8 @@ pub(super) fn deployed(stacks: &[AuditedStack<'_>], options: &AuditOptions) -> R
                     unknown,
                     uncertain,
                     hints,
+                    statements,
+                    local_parts,
                     sources,
                     refused,
                     assumptions,
@@ -74,6 +80,7 @@ struct ReadStacks {
     /// The files of each of those stacks.
     sources: Vec<StackSource>,
     hints: SiteHints,
+    statements: Statements,
     /// The services whose number of replicas is unknown.
     uncertain: SortedSet<String>,
     /// The stacks whose files docker refuses, each with the reason.
@@ -107,6 +114,7 @@ fn read_all(stacks: &[AuditedStack<'_>], unknown: &mut Unknown) -> Result<ReadSt
         }
         let nearby = NearbyFiles::read(&stack.deploy, unknown, audited.client);
         add_hints(&mut result.hints, (&stack.stack, &stack.deploy), &nearby, unknown)?;
+        result.statements.0.extend(stated::statements(&stack.stack, &stack.deploy)?.0);
         result.sources.push(StackSource::new(&stack, nearby, unknown));
         result.read.push(stack);
     }
@@ -125,14 +133,15 @@ fn stated_cluster(read: &[ReadStack], options: &AuditOptions) -> Result<StatedCl
     Ok(stated)
 }
 
-/// A cluster with all that the stacks need, and what that assumes.
+/// A cluster with all that the stacks need, what that assumes, and what only its first manager has.
 fn assumed_cluster(
     read: &[ReadStack],
-    stated: &StatedCluster,
+    (stated, statements): (&StatedCluster, &Statements),
     unknown: &Unknown,
     options: &AuditOptions,
-) -> Result<(Arc<Setup>, Assumptions), PlanError> {
+) -> Result<(Arc<Setup>, Assumptions, LocalParts), PlanError> {
     let mut setup = stated.setup()?;
+    statements.store_in(setup.extensions_mut());
     checks::evaluate_in(&mut setup);
     let Some(all) = merged(read) else {
         return Err(PlanError::refused(
@@ -157,9 +166,11 @@ fn assumed_cluster(
     let known = known_images::describe(&mut setup, &specs, &|image| described.contains(image));
     required::apply(&mut setup, &all, &[], &known, unknown);
     assumptions.extend(assumed::proxy(&mut setup, &[&all]));
+    let local_parts = LocalParts::stated(&specs, &setup);
+    local_parts.apply(&mut setup);
     setup.until = SimTime::FAR_FUTURE;
     setup.without_gossip = true;
-    Ok((Arc::new(setup), assumptions.into()))
+    Ok((Arc::new(setup), assumptions.into(), local_parts))
 }
 
 /// The cluster as a dump.

@@ -6,6 +6,7 @@ use scenarios::dump::internal::LocalEngine;
 use scenarios::dump::{Dump, DumpedNode, DumpedService, DumpedTask, Values};
 use scenarios::edit::yaml;
 use scenarios::known_images::ImagesFile;
+use scenarios::profile::Statements;
 use scenarios::sites::SiteHints;
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Map, Value, json};
@@ -25,6 +26,7 @@ use crate::error::PlanError;
 use crate::findings::Level;
 use crate::findings::accept::Acceptance;
 use crate::inputs::assumed::{eligible, is_open};
+use crate::inputs::local::LocalParts;
 use crate::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
 use crate::inputs::stated::StatedCluster;
 use crate::inputs::{Assumptions, StackSource, checks, required};
@@ -60,6 +62,10 @@ pub(super) struct Input {
     /// What is wrong in the dump, but for routes, which the audit confirms with requests.
     pub(super) diagnoses: Vec<Diagnosis>,
     pub(super) hints: SiteHints,
+    /// What the stack files say about their services.
+    pub(super) statements: Statements,
+    /// What they state to be only on the deploying node.
+    pub(super) local_parts: LocalParts,
     /// The files of each deployed stack. Empty for a dump.
     pub(super) sources: Vec<StackSource>,
     pub(super) accepted: AcceptedRisks,
@@ -144,6 +150,7 @@ pub(super) struct Start {
     bad_images: Map<String, Value>,
     /// The references that known images describe.
     pub(super) known_images: Vec<String>,
+    statements: Statements,
 }
 
 impl Start {
@@ -169,14 +176,31 @@ impl Start {
             images: Map::new(),
             bad_images: Map::new(),
             known_images: Vec::new(),
+            statements: input.statements.clone(),
         };
+        start.list_folders(&input.local_parts);
         let mut given_images =
             images_file.map_or(Value::Null, |file| with_single_dollars(file.entries().into()));
         for (name, entry) in &input.images {
             given_images[name] = entry.clone();
         }
         start.describe_images(&with_values, input.assumed_setup.as_deref(), &given_images, &file["images"]);
+        for (image, entry) in &mut start.images {
+            entry.as_object_mut().into_iter().for_each(|entry| input.local_parts.describe(image, entry));
+        }
         Ok((start, with_values))
+    }
+
+    /// Gives each host the key `folders`, if some paths are only on the deploying node.
+    fn list_folders(&mut self, local_parts: &LocalParts) {
+        for role in ["managers", "workers"] {
+            for host in self.cluster.get_mut(role).and_then(Value::as_array_mut).into_iter().flatten() {
+                let folders = local_parts.folders_of(host["name"].as_str().unwrap_or_default());
+                if !folders.is_empty() {
+                    host["folders"] = json!(folders);
+                }
+            }
+        }
     }
 
     /// Adds an entry for each image and for its bad releases. `given_images` win over known images, and `dumped` adds
@@ -253,7 +277,9 @@ impl Start {
 
     /// The set-up for all trials.
     pub(super) fn setup(&self) -> Result<Setup, PlanError> {
-        parse(&format!("name: audit\n{}", self.text(&|_| true)))
+        let mut setup = parse(&format!("name: audit\n{}", self.text(&|_| true)))?;
+        self.statements.store_in(setup.extensions_mut());
+        Ok(setup)
     }
 }
 

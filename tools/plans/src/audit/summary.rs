@@ -29,8 +29,10 @@ pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trial
     let printable = |text: &String| plain(&model.input.unknown.show(text));
     let may_hang: Vec<String> = never_released(trials).into_iter().cloned().collect();
     let repetitions: usize = trials.repetitions.values().map(Vec::len).sum();
-    let forks = trials.events.len() + repetitions + fix_trials + usize::from(!may_hang.is_empty());
-    let mut risks = ordered_risks(trials, rows, may_hang);
+    let (warnings, further_trials) = super::warnings::risks(model);
+    let forks =
+        trials.events.len() + repetitions + fix_trials + further_trials + usize::from(!may_hang.is_empty());
+    let mut risks = ordered_risks(trials, rows, may_hang, warnings);
     for (index, risk) in risks.iter_mut().enumerate() {
         risk.file_name = format!("{:02}-{}.yaml", index + 1, risk.code);
         let fix = risk.fix.iter_mut().flat_map(|fix| fix.commands.iter_mut().chain([&mut fix.text]));
@@ -67,6 +69,8 @@ pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trial
         sites,
         load_balancer: model.site_model.load_balancer_sentence(),
         mistakes: mistakes(model).iter().map(printable).collect(),
+        profiles: super::profiles::all(model),
+        single_node: None,
         risks,
         fine: fine(trials, cases).iter().map(printable).collect(),
         caveats: caveats(trials, cases).iter().map(printable).collect(),
@@ -76,7 +80,7 @@ pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trial
 
 /// All risks in the order of printing: diagnoses of the dump, problems with data, what is broken already, other problems,
 /// what may be broken, the rest, and what is accepted. The updates of the services in `may_hang` are tried for it.
-fn ordered_risks(trials: &Trials<'_>, rows: &[Row], may_hang: Vec<String>) -> Vec<Risk> {
+fn ordered_risks(trials: &Trials<'_>, rows: &[Row], may_hang: Vec<String>, warnings: Vec<Risk>) -> Vec<Risk> {
     let model = trials.model;
     let (accepted_rows, rows): (Vec<&Row>, Vec<&Row>) = rows.iter().partition(|row| row.is_accepted);
     let is_data_problem = |row: &&&Row| row.harm().is_of_data() && row.level(model) == Level::Problem;
@@ -88,6 +92,7 @@ fn ordered_risks(trials: &Trials<'_>, rows: &[Row], may_hang: Vec<String>) -> Ve
     let (mut accepted, mut risks): (Vec<Risk>, Vec<Risk>) =
         diagnosed.into_iter().partition(|risk| risk.is_accepted);
     present.extend(super::broken::hanging_updates(model, may_hang));
+    present.extend(warnings);
     accepted.extend(present.extract_if(.., |risk| risk.is_accepted));
     let (broken, doubtful) = present.into_iter().partition(|risk| risk.level == Level::Problem);
 
@@ -214,7 +219,9 @@ fn risk(trials: &Trials<'_>, row: &Row, number: usize, earlier: &mut EarlierFixe
         code: row.cause.code(),
         level: row.level(model),
         is_of_data: row.harm().is_of_data(),
-        is_inherent: row.is_inherent(model),
+        is_inherent: row.inherent(model).is_some(),
+        inherent: row.inherent(model),
+        at: None,
         is_accepted: row.is_accepted,
         is_noticed: row.is_noticed(model),
         is_need_assumed: row.is_need_assumed(model),
@@ -256,6 +263,7 @@ fn risk_case(trials: &Trials<'_>, case: &Case, text: String) -> RiskCase {
             Kind::Drain => "drain",
             Kind::ColdStart => "cold-start",
             Kind::EngineRestart => "engine-restart",
+            Kind::TaskFailures => "task-failures",
             Kind::Update => "update",
             Kind::BrokenImage => "broken-image",
             Kind::MissingImage => "missing-image",

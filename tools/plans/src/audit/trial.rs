@@ -138,6 +138,11 @@ pub(super) fn run(model: &Model, base: &Base, event: &Event) -> Outcome {
         run.start_users(event);
     }
     run.apply(event.actions(model));
+    for _ in 1..event.failures {
+        // A service that does not come back shows that in the end.
+        _ = run.trial.wait();
+        run.apply(event.actions(model));
+    }
     if event.kind.is_restart() {
         run.trial.run_for(if event.kind == Kind::ColdStart { POWER_OFF_TIME } else { ENGINE_PAUSE });
         run.apply(vec![event.restart()]);

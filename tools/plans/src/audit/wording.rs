@@ -109,6 +109,10 @@ impl<'a> Wording<'a> {
         if has(Kind::EngineRestart, false) && parts.is_empty() {
             parts.push("docker is restarted on the nodes with tasks".to_owned());
         }
+        if has(Kind::TaskFailures, false) {
+            let failures = events.iter().map(|event| event.failures).max().unwrap_or_default();
+            parts.push(format!("each task fails {failures} times in separate incidents"));
+        }
         if has(Kind::Update, false) && (names_no_host || self.row.cause == Cause::InContainer) {
             let is_forced = events.iter().all(|event| event.kind != Kind::Update || !event.paused.is_empty());
             let meanwhile = if is_forced { " while no other node can take its task" } else { "" };
@@ -138,7 +142,12 @@ impl<'a> Wording<'a> {
         let meanwhile = match self.row.family {
             Family::Registry => " while the registry is down",
             _ if self.is_only_on_leader() => " while it is the leader",
-            Family::Data | Family::Node | Family::ColdStart | Family::EngineRestart | Family::Release => "",
+            Family::Data
+            | Family::Node
+            | Family::ColdStart
+            | Family::EngineRestart
+            | Family::TaskFailures
+            | Family::Release => "",
         };
         format!("{}{meanwhile}", parts.join(", or "))
     }

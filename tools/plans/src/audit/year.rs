@@ -10,13 +10,14 @@ use scenarios::sites::{Site, SiteModel};
 use serde_json::{Value, json};
 use sim_core::kernel::{Ppm, SimDuration, SortedSet};
 
-use super::model::{Model, Site as Requests};
+use super::model::{Model, Site as Requests, is_meant_to_end};
+use super::settings::SettingsProblem;
 use super::start::{Input, Start};
-use super::{AuditOptions, AuditTarget, model_of, scenario};
+use super::{AuditOptions, AuditTarget, model_of, scenario, single_node};
 use crate::error::PlanError;
 use crate::inputs::shown;
 use crate::scenario::sites_text;
-use crate::specs::{existing, runs_once};
+use crate::specs::existing;
 use crate::words::Names;
 
 /// The seconds that a fix has to take effect before users arrive.
@@ -54,6 +55,8 @@ pub struct Year {
     model: Model,
     options: AuditOptions,
     rates: FailureRates,
+    /// The same year on a single node, if the user has named no cluster and the stack fits there.
+    on_single_node: Option<Box<Year>>,
 }
 
 impl Year {
@@ -66,7 +69,12 @@ impl Year {
         options: AuditOptions,
         rates: FailureRates,
     ) -> Result<Self, PlanError> {
-        let year = Year { model: model_of(target, &options)?, options, rates };
+        let model = model_of(target, &options)?;
+        let is_silent = model.is_assumed && model.input.stated.is_silent();
+        let single = is_silent.then(|| single_node::model(target, &options, &model)).flatten();
+        let on_single_node = single
+            .map(|model| Box::new(Year { model, options: options.clone(), rates, on_single_node: None }));
+        let year = Year { model, options, rates, on_single_node };
         if rates.target.is_some() && year.sites().is_empty() {
             return Err(PlanError::Refused {
                 problem: "--keep judges sites, and no site can be measured".to_owned(),
@@ -157,8 +165,7 @@ impl Year {
     /// The services that keep no task running, or are not meant to. Crash loops would prevent fast-forward.
     fn removed(&self) -> SortedSet<&String> {
         let model = &self.model;
-        let is_one_time =
-            |name: &&String| model.services.get(*name).is_some_and(|service| runs_once(&service.spec));
+        let is_one_time = |name: &&String| model.services.get(*name).is_some_and(is_meant_to_end);
         model
             .site_model
             .list
@@ -249,6 +256,18 @@ impl Year {
                 .map(|assumption| assumption.text.clone()),
         );
         sentences.extend(model.site_model.load_balancer_sentence());
+        let is_requested = |problem: &&SettingsProblem| {
+            model.broken_sites.iter().any(|site| site.confirms(&problem.finding))
+        };
+        let unrequested = model.unreachable.iter().filter(|problem| {
+            !is_requested(problem)
+                && !broken.iter().any(|name| problem.finding.service.as_ref() == Some(name))
+        });
+        sentences.extend(
+            unrequested
+                .chain(&model.warnings)
+                .map(|problem| format!("Not counted: {}.", problem.finding.claim)),
+        );
         sentences.push("Pull and start times are assumed.".to_owned());
         sentences.extend(
             Names(None)

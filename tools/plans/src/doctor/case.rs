@@ -2,22 +2,24 @@
 use std::time::Duration;
 
 use reports::WritableMount;
-use scenarios::advice::internal::is_migration;
+use reports::internal::Withheld;
+use scenarios::advice::DataRisk;
+use scenarios::advice::internal::{Situation, withheld};
 use scenarios::dump::internal::{
     Condition, LocalEngine, Pasted, ReplicaHistory, ServiceHistory, TaskRecord, adjustments, histories, time,
 };
 use scenarios::dump::{Dump, DumpedNode};
-use scenarios::known_images;
+use scenarios::profile::{Clue, Profile, Role};
 use scenarios::sites::calls::{self, Call};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::spec::Mount;
-use sim_core::model::{HostId, RestartCondition, ServiceSpec, Storage, TaskState};
+use sim_core::model::{HostId, ServiceSpec, Storage, TaskState};
 
 use super::copy::{ClusterCopy, allowed_hosts};
 use super::evidence::{TasksByNode, tasks_by_node};
-use crate::specs::{existing, restart_policy};
+use crate::specs::existing;
 use crate::words::{age, plain, quoted};
 
 pub(super) const DAY: Duration = Duration::from_secs(24 * 60 * 60);
@@ -126,6 +128,16 @@ impl<'a> Case<'a> {
         self.create(service).map(|create| &create.spec)
     }
 
+    /// The profile of a service. None without a copy.
+    pub(super) fn profile(&self, service: &str) -> Option<&Profile> {
+        self.copy.as_ref()?.profiles.get(service)
+    }
+
+    /// Why a change with this risk is not advised for a service.
+    pub(super) fn withheld(&self, service: &str, risk: DataRisk) -> Option<Withheld> {
+        withheld(risk, self.profile(service)?, Situation::of(self.spec(service)))
+    }
+
     pub(super) fn node(&self, id: &str) -> Option<&'a DumpedNode> {
         self.dump.nodes.iter().find(|node| node.id == id)
     }
@@ -218,23 +230,21 @@ impl<'a> Case<'a> {
             .collect()
     }
 
-    /// True if a service is meant to keep running, as far as its spec shows.
+    /// True if a service is meant to keep running, as far as its profile and its tasks show.
     pub(super) fn is_server(&self, service: &ServiceHistory<'_>) -> bool {
         let Some(spec) = self.spec(service.name()).filter(|_| !service.is_job()) else { return false };
+        let Some(profile) = self.profile(service.name()) else { return false };
         let container = &spec.task.container;
         let runs_image_default =
             container.command.is_empty() && container.args.first().is_none_or(|word| word.starts_with('-'));
         let data = self.copy.as_ref().and_then(|copy| copy.setup.extensions().data_of(&container.image));
-        let is_restarted = restart_policy(&spec.task).condition != RestartCondition::None;
-        spec.endpoint.iter().any(|endpoint| !endpoint.ports.is_empty())
-            || runs_image_default && known_images::of_reference(&container.image).is_some()
+        // A name alone does not make the end of a task a failure.
+        profile.users.as_ref().is_some_and(|clue| !matches!(clue, Clue::Word(_)))
             || data.is_some_and(|data| !data.paths_of(container).is_empty())
             || container.health.iter().any(|check| check.test.len() > 1)
-            || self.calls.iter().any(|call| call.service == service.name() && call.caller != service.name())
-            || spec.annotations.labels.keys().any(|label| label.contains(".routers."))
             || runs_image_default
-                && is_restarted
-                && !is_migration(spec)
+                && profile.role.value == Role::Serves
+                && !profile.is_migration()
                 && WritableMount::of(spec).is_some()
                 && service.tasks().all(|task| task.restart_delay() < Duration::from_secs(60))
     }

@@ -3,6 +3,7 @@ use std::sync::Arc;
 
 use scenarios::dump::internal::node_names;
 use scenarios::dump::{Dump, Values};
+use scenarios::profile::Profiles;
 use scenarios::{Cluster, Scenario, ScenarioOptions, known_images};
 use sim_core::Keep;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
@@ -10,7 +11,7 @@ use sim_core::model::setup::Ties;
 use sim_core::model::{HostId, Service, Setup, constraint};
 use trials::internal::{Base, start_cluster};
 
-use crate::specs::existing_and_older;
+use crate::specs::{existing, existing_and_older};
 
 pub(super) struct ClusterCopy {
     pub(super) setup: Setup,
@@ -18,6 +19,7 @@ pub(super) struct ClusterCopy {
     pub(super) bare_setup: Setup,
     /// The started cluster that trials fork. Its managers have looked at all tasks.
     pub(super) base: Base,
+    pub(super) profiles: Profiles,
     /// The ID of the node of each host.
     pub(super) nodes: SortedMap<HostId, String>,
 }
@@ -40,7 +42,8 @@ impl ClusterCopy {
         let mut bare_setup = setup.clone();
         bare_setup.initial.existing = Default::default();
         bare_setup.extensions_mut().initial_state = Default::default();
-        Some(ClusterCopy { base: Base::new(start(setup.clone())), setup, bare_setup, nodes })
+        let profiles = Profiles::of(&Vec::from_iter(existing(&setup)), &setup);
+        Some(ClusterCopy { profiles, base: Base::new(start(setup.clone())), setup, bare_setup, nodes })
     }
 
     /// The simulated host of the node with this ID.

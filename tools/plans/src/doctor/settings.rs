@@ -91,7 +91,8 @@ pub(super) fn flags_of(
         wait: ClientWait::Detach,
         warnings: String::new(),
     };
-    let draft = advice::Draft::of_plan(setup.clone(), deploy, service.name(), None);
+    let draft = advice::Draft::of_plan(setup.clone(), deploy, service.name(), None)
+        .with_profile(case.profile(service.name()));
     rule.apply(&mut draft.knowing(evidence.clone()))?.update_flags()
 }
 

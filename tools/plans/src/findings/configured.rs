@@ -1,13 +1,14 @@
 //! A service as the rules about settings see it, in a plan or in an audit. Its old spec, its files and runs are all optional.
 use scenarios::dump::Dump;
 use scenarios::known_images::{self, KnownImage};
-use sim_core::model::{ContainerSpec, RestartCondition, ServiceSpec, Setup};
+use sim_core::model::{ContainerSpec, ServiceSpec, Setup};
 use stacks::Stack;
 
 use super::{Kind, ReportedFinding, Statement};
 use crate::dump::has_digest;
+use crate::inputs::assumed::eligible;
 use crate::inputs::{OwnData, Prepared, SourceView};
-use crate::specs::{replicas, restart_policy};
+use crate::specs::{replicas, runs_once};
 use crate::trial::ServiceOutcome;
 use crate::unknown::Unknown;
 
@@ -76,9 +77,20 @@ impl<'a> ConfiguredService<'a> {
         known_images::of_reference(image).filter(|_| self.context.known_images.contains(image))
     }
 
-    /// True for a job, and for a service whose tasks are never restarted.
     pub(super) fn runs_once(&self) -> bool {
-        self.after.mode.is_job() || restart_policy(&self.after.task).condition == RestartCondition::None
+        runs_once(self.after, self.context.setup)
+    }
+
+    /// The number of nodes that meet its constraints.
+    pub(super) fn eligible_nodes(&self) -> usize {
+        self.outcomes
+            .first()
+            .map_or_else(|| eligible(self.context.setup, self.after).len(), |run| run.eligible)
+    }
+
+    /// True if it wants tasks, and several nodes can take them.
+    pub(super) fn has_choice_of_nodes(&self) -> bool {
+        replicas(self.after) != Some(0) && self.eligible_nodes() > 1
     }
 
     /// True if it has to start its first tasks, and only its settings can show whether they do.

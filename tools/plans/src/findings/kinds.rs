@@ -14,6 +14,7 @@ pub(crate) mod failed_before;
 pub(crate) mod fails_on_some_nodes;
 pub(crate) mod file_missing;
 pub(crate) mod image_may_have_moved;
+pub(crate) mod image_of_client;
 pub(crate) mod image_suspect;
 pub(crate) mod key_ignored;
 pub(crate) mod memory_too_low;
@@ -45,6 +46,7 @@ pub(crate) mod rolled_back;
 pub(crate) mod route_changed;
 pub(crate) mod route_conflict;
 pub(crate) mod scaled_to_zero;
+pub(crate) mod separate_stores;
 pub(crate) mod setting_removed;
 pub(crate) mod stale_address;
 pub(crate) mod starts_without_data;
@@ -74,6 +76,7 @@ pub(crate) const KINDS: &[&Kind] = &[
     &volume_options_ignored::KIND,
     &volume_left_behind::KIND,
     &two_on_one_volume::KIND,
+    &separate_stores::KIND,
     &data_not_checked::KIND,
     &port_in_other_stack::KIND,
     &proxy_settings::KIND,
@@ -109,6 +112,7 @@ pub(crate) const KINDS: &[&Kind] = &[
     &undoes_manual_change::KIND,
     &not_mounted::KIND,
     &volume_suspect::KIND,
+    &image_of_client::KIND,
     &path_of_client::KIND,
     &version_conflict::KIND,
     &image_suspect::KIND,

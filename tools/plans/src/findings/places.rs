@@ -3,6 +3,7 @@ use std::fmt;
 
 use reports::WritableMount;
 use scenarios::dump::internal::Secret;
+use scenarios::profile::data_of;
 use sim_core::internal::{SortIndirect, unix_path};
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::setup::DataBehaviour;
@@ -222,12 +223,10 @@ impl<'a> ConfiguredService<'a> {
         data_behaviour.filter(|_| !spec.mode.is_job())
     }
 
-    /// True if the service runs a known image as a cache, whose data may be lost, both before and after the change.
+    /// True if its data may be lost, both before and after the change.
     pub(super) fn is_cache(&self) -> bool {
-        self.known_image().is_some_and(|image| {
-            image.is_cache_in(self.container())
-                && self.old_container().is_none_or(|old| image.is_cache_in(old))
-        })
+        let mut versions = self.before.into_iter().chain([self.after]);
+        versions.all(|spec| !data_of(spec, self.context.setup).value.matters())
     }
 
     /// True if a mount holds data that the image declares, and the service is not a cache.
@@ -281,6 +280,7 @@ impl<'a> ConfiguredService<'a> {
     pub(super) fn data_mounts(&self, spec: &'a ServiceSpec) -> Vec<DataMount<'a>> {
         let mut mounts = self.writable_mounts(spec);
         mounts.retain(|data_mount| data_mount.is_declared || self.seems_to_hold_data(data_mount.mount));
+        mounts.retain(|_| data_of(spec, self.context.setup).value.is_protected());
         mounts
     }
 

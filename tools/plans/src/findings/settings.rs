@@ -18,12 +18,14 @@ use crate::words::{grouped, key};
 pub(super) type Rule = fn(&[ConfiguredService<'_>]) -> Vec<ReportedFinding>;
 
 /// All rules but those about routes, networks and ports, which are [`reach::CHECKS`].
-const RULES: [Rule; 14] = [
+const RULES: [Rule; 16] = [
     kinds::placeholder_check::rule,
     kinds::check_fails::rule,
     kinds::check_too_strict::rule,
     kinds::not_mounted::rule,
     kinds::volume_suspect::rule,
+    kinds::separate_stores::rule,
+    kinds::image_of_client::rule,
     kinds::path_of_client::rule,
     kinds::version_conflict::rule,
     kinds::variable_missing::rule,

@@ -6,7 +6,7 @@ use sim_core::internal::obstacles::ObstacleKind;
 use super::deployed::{self, DeployedService};
 use super::kinds::never_converges;
 use super::{Evidence, Level, ReportedFinding, causes, rollout};
-use crate::specs::{has_cluster_volume, runs_once};
+use crate::specs::has_cluster_volume;
 use crate::trial::{Runs, ServiceOutcome, TaskEnd};
 
 /// Adds a note for each unchanged service that has no working task before and after any run, unless a finding says why. With a
@@ -29,7 +29,7 @@ pub(crate) fn add_broken(findings: &mut Vec<ReportedFinding>, evidence: &Evidenc
 fn without_tasks(service: &DeployedService<'_>, runs: &Runs<'_>) -> Option<ReportedFinding> {
     let never_works =
         |run: &&ServiceOutcome| run.was_down && run.was_failing && !run.is_healthy && !run.is_unreached;
-    let is_simulated = !runs_once(service.after) && !has_cluster_volume(service.after);
+    let is_simulated = !service.runs_once() && !has_cluster_volume(service.after);
     if !service.plan.stays() || !is_simulated || !service.outcomes.iter().all(never_works) {
         return None;
     }

@@ -6,6 +6,7 @@ use std::time::SystemTime;
 use scenarios::advice::keeps_data;
 use scenarios::dump::Dump;
 use scenarios::known_images;
+use scenarios::profile::Profiles;
 use scenarios::sites::SiteModel;
 use scenarios::sites::calls::Call;
 use sim_core::internal::TaskFlag;
@@ -17,6 +18,7 @@ use sim_core::model::{Constraint, ServiceSpec, Setup, TaskState, UpdateState};
 use stacks::{Objects, Stack};
 
 use super::data_nodes::DataNodes;
+use super::local::LocalParts;
 use super::nearby::NearbyFiles;
 use super::own_data::OwnData;
 use super::releases::Releases;
@@ -69,6 +71,10 @@ pub(crate) struct Prepared {
     pub(crate) releases: SortedMap<String, Releases>,
     /// The stacks that are planned together with it.
     pub(crate) neighbours: Arc<[Neighbour]>,
+    /// The profiles of all services, each over its old and its new version.
+    pub(crate) profiles: Arc<Profiles>,
+    /// What is stated to be only on the deploying node.
+    pub(crate) local_parts: LocalParts,
     /// The sites of the new files.
     pub(crate) sites: Arc<SiteModel>,
     /// The calls to the changed services that a site needs, and that would otherwise get no requests.

@@ -7,6 +7,7 @@ use std::time::SystemTime;
 use scenarios::dump::internal::{Secret, node_names, with_node_reference};
 use scenarios::dump::{Dump, Values};
 use scenarios::known_images::{self, ImagesFile};
+use scenarios::profile::Profiles;
 use scenarios::sites::{SiteHints, SiteModel, Source, Way, request_sources};
 use scenarios::{Scenario, ScenarioOptions};
 use sim_core::internal::FailureEnd;
@@ -20,10 +21,11 @@ use crate::error::PlanError;
 use crate::fields::differences;
 use crate::inputs::assumed::{self, NodeSize, is_same, provide_prerequisites};
 use crate::inputs::data_nodes;
+use crate::inputs::local::LocalParts;
 use crate::inputs::nearby::NearbyFiles;
 use crate::inputs::own_data::OwnData;
 use crate::inputs::releases;
-use crate::inputs::stated::{ClusterFlags, StatedCluster};
+use crate::inputs::stated::{self, ClusterFlags, StatedCluster};
 use crate::inputs::{self, Basis, Inputs, Prepared, Sides};
 use crate::specs::{existing, existing_and_older};
 use crate::words::{belongs, key, list};
@@ -95,10 +97,12 @@ impl Question<'_> {
         self.check_load_names(&stack)?;
         let mut basis = Basis { has_older_files: was.is_some(), ..Basis::default() };
         let stated = self.stated(&stack, inputs)?;
+        let statements = stated::statements(&stack, &deploy)?;
         assumptions.extend(stated.ignored.iter().cloned());
         deploy.resolve_image = stated.resolve_image();
         was.iter_mut().for_each(|was| was.resolve_image = deploy.resolve_image);
         let mut setup = self.cluster(&stated, &mut basis, dump.as_ref(), &[Some(&deploy), was.as_ref()])?;
+        statements.store_in(setup.extensions_mut());
         let pins = match self.cluster {
             Target::Nodes { .. } => provide_prerequisites(
                 &mut setup,
@@ -150,6 +154,10 @@ impl Question<'_> {
             &known_images,
             &unset,
         );
+        // A dump does not show which of its nodes deploys.
+        let local_parts =
+            if dump.is_none() { LocalParts::stated(&specs, &setup) } else { LocalParts::default() };
+        local_parts.apply(&mut setup);
         let deploys: Vec<&StackDeploy> = std::iter::once(&deploy).chain(&was).collect();
         if !is_large {
             assumptions.extend(assumed::proxy(&mut setup, &deploys));
@@ -160,7 +168,7 @@ impl Question<'_> {
         inputs::sites::add_hints(&mut hints, (&stack, &deploy), &nearby, &unknown)?;
         let sites = SiteModel::of(&name, &services, &setup, &hints);
         let mut sources = request_sources(&name, &services, &setup);
-        let mut needed_calls = inputs::sites::needed_calls(&sites, &deploy, &sources);
+        let mut needed_calls = inputs::sites::needed_calls(&sites, &deploy, &sources, &setup);
         // Calls to a service that stays as it is would only take requests from the other sources.
         let changed = changed_services(&setup, was.as_ref(), &deploy);
         needed_calls.retain(|call| {
@@ -174,7 +182,13 @@ impl Question<'_> {
         self.check_load_is_sent(&name, &requested)?;
         let uncalled_images = uncalled_images(&setup, &known_images, &requested);
         let unknown_files = files_without_content(&setup, &deploy);
+        let all_versions = existing_and_older(&setup)
+            .chain(was.iter().flat_map(|was| &was.services))
+            .chain(&deploy.services);
+        let profiles = Profiles::of(&Vec::from_iter(all_versions), &setup);
         Ok(Prepared {
+            profiles: Arc::new(profiles),
+            local_parts,
             nearby: Arc::new(nearby),
             sites: Arc::new(sites),
             needed_calls,
@@ -245,7 +259,7 @@ impl Question<'_> {
         if let Some(name) = self.stack {
             return inputs::check_name(name).map(|()| name.to_owned());
         }
-        if let Some(name) = inputs::stated::name(stack) {
+        if let Some(name) = stated::name(stack) {
             return Ok(name);
         }
         let keys = stack.service_keys();

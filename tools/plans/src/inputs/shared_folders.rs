@@ -1,6 +1,6 @@
 //! The folders that all nodes are assumed to have in common, because they are named after a network file system.
 use reports::WritableMount;
-use scenarios::advice::internal::has_word;
+use scenarios::profile::names::has_word;
 use sim_core::kernel::SortedSet;
 use sim_core::model::{ServiceSpec, Setup, Storage};
 

@@ -1,9 +1,10 @@
 //! Reads what stack files say about their sites: `depends_on`, configuration files, and the corrections under `x-swarm-sim`.
 use scenarios::sites::calls::Call;
-use scenarios::sites::{SiteHints, SiteModel, Source, Way, runs_once};
+use scenarios::sites::{SiteHints, SiteModel, Source, Way};
 use scenarios::suggest;
 use serde_json::Value;
 use sim_core::kernel::SortedSet;
+use sim_core::model::Setup;
 use sim_core::model::command::StackDeploy;
 use stacks::Stack;
 
@@ -12,6 +13,7 @@ use super::nearby::NearbyFiles;
 use super::stated::{KEY, located};
 use crate::assumption::Assumption;
 use crate::error::PlanError;
+use crate::specs::runs_once;
 use crate::unknown::Unknown;
 use crate::words::{key, list, plain};
 
@@ -37,14 +39,19 @@ pub(crate) fn add_hints(
 }
 
 /// A call to each service that a site needs, and that none of the `sources` leads to. These calls have no variable and no port.
-pub(crate) fn needed_calls(sites: &SiteModel, deploy: &StackDeploy, sources: &[Source]) -> Vec<Call> {
+pub(crate) fn needed_calls(
+    sites: &SiteModel,
+    deploy: &StackDeploy,
+    sources: &[Source],
+    setup: &Setup,
+) -> Vec<Call> {
     let in_sites: SortedSet<&String> =
         sites.list.sites.iter().flat_map(|site| site.parts().flatten()).collect();
     let requested: SortedSet<&String> = sources.iter().map(|source| &source.service).collect();
     let mut calls = Vec::new();
     for create in &deploy.services {
         let service = &create.spec.annotations.name;
-        if !in_sites.contains(service) || requested.contains(service) || runs_once(&create.spec) {
+        if !in_sites.contains(service) || requested.contains(service) || runs_once(&create.spec, setup) {
             continue;
         }
         let callers = sites.callers(service).into_iter().filter(|(caller, _)| in_sites.contains(caller));

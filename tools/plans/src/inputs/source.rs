@@ -3,7 +3,7 @@ use std::sync::Arc;
 
 use sim_core::model::ServiceSpec;
 use sim_core::model::command::{ServiceCreate, StackDeploy};
-use stacks::Stack;
+use stacks::{Location, Stack};
 
 use super::ReadStack;
 use super::config_files::{self, ConfigFile};
@@ -39,6 +39,16 @@ impl StackSource {
             nearby,
             unknown_settings: unknown.settings.clone(),
         }
+    }
+
+    /// The line of a key path that has the full name of a service after `services`. None if that is not a service of this stack.
+    pub(crate) fn locate(&self, keys: &[String]) -> Option<Location> {
+        let service = keys.get(1).filter(|name| {
+            self.deploy.services.iter().any(|create| create.spec.annotations.name == **name)
+        })?;
+        let mut keys = keys.to_vec();
+        keys[1] = key(&self.deploy.stack, service).to_owned();
+        self.stack.location(&keys)
     }
 
     pub(crate) fn view<'a>(&'a self, unknown: &'a Unknown) -> SourceView<'a> {

@@ -1,8 +1,10 @@
 //! What stack files and flags say about their cluster. The rest is [assumed](super::assumed).
 pub use docker_commands::api::convert::resolve_image;
+pub(crate) use scenarios::profile::KEY;
+use scenarios::profile::{Statements, read_statements, unknown_keys};
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, suggest};
 use serde_json::{Map, Value, json};
-use sim_core::model::command::ResolveImage;
+use sim_core::model::command::{ResolveImage, StackDeploy};
 use sim_core::model::{Constraint, ServiceSpec, Setup};
 use stacks::Stack;
 
@@ -10,8 +12,6 @@ use crate::assumption::Assumption;
 use crate::error::PlanError;
 use crate::words::{cpus, memory, plain};
 
-/// The key at the top of a stack file.
-pub(crate) const KEY: &str = "x-swarm-sim";
 /// The sentence that says how to replace the assumed nodes.
 pub(crate) const HOW_TO_STATE: &str = "State yours with `x-swarm-sim: {managers: 1, workers: 0}` in the file (version 3.4 or later), or with --managers and --workers.";
 
@@ -99,6 +99,9 @@ impl StatedCluster {
                 .map_or(".".to_owned(), |similar| format!("; did you mean `{similar}`?"));
             let text = located(stack, key, &format!("the unknown key `{key}` is ignored{end}"));
             stated.ignored.push(Assumption { code: IGNORED_KEY, subjects: vec![plain(key)], text });
+        }
+        for (key, text) in unknown_keys(stack) {
+            stated.ignored.push(Assumption { code: IGNORED_KEY, subjects: vec![key], text });
         }
         stated.keys.retain(|key, _| KEYS.contains(&key.as_str()));
         for (key, value) in &stated.keys {
@@ -214,6 +217,11 @@ impl StatedCluster {
         self.has_nodes() || self.flags.managers.and(self.flags.workers).is_some()
     }
 
+    /// True if neither the files nor the flags say anything about the number of nodes.
+    pub(crate) fn is_silent(&self) -> bool {
+        !self.has_nodes() && self.flags.managers.or(self.flags.workers).is_none()
+    }
+
     /// For each node, whether its `cpus` or its `memory` is known.
     pub(crate) fn sizes(&self, key: &str) -> Vec<bool> {
         ROLES.iter().flat_map(|role| self.nodes(role)).map(|node| !node[key].is_null()).collect()
@@ -270,6 +278,14 @@ pub(super) fn located(stack: &Stack, key: &str, text: &str) -> String {
     let at = stack.location(&[KEY.to_owned(), key.to_owned()]);
     let at = at.map(|at| format!("{}:{}: ", at.file, at.line)).unwrap_or_default();
     plain(&format!("{at}{KEY}: {text}"))
+}
+
+/// What the files of a stack say about its services.
+pub(crate) fn statements(stack: &Stack, deploy: &StackDeploy) -> Result<Statements, PlanError> {
+    read_statements(stack, deploy).map_err(|error| {
+        let at = error.at.map(|at| format!("{}:{}: ", at.file, at.line)).unwrap_or_default();
+        PlanError::refused(plain(&format!("{at}{}", error.message)), error.help)
+    })
 }
 
 /// The name that the files of a stack state for it. None if they have no valid one.

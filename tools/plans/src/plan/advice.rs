@@ -10,9 +10,9 @@ mod files;
 mod remedy;
 mod search;
 
-use reports::WritableMount;
-use scenarios::advice::internal::{Verdict, must_run_once};
-use scenarios::advice::keeps_data;
+use reports::locale::Locale;
+use scenarios::advice::internal::{Situation, Verdict, withheld};
+use scenarios::advice::{DataRisk, keeps_data};
 
 pub(crate) use self::bad_release::against_bad_release;
 use self::confirm::{Confirmed, Goal};
@@ -272,16 +272,14 @@ fn explain_missing_advice(finding: &mut ReportedFinding, evidence: &Evidence<'_>
     };
     let is_solved = finding.advice.iter().any(|advice| advice.lost == 0 && advice.silence.is_zero());
     if !is_solved && worst.replaced > 0 {
-        let specs = || worst.after.iter().chain(&worst.before);
-        let why =
-            |cause: &str| format!("{name} {cause}, so running more of its tasks at once is not advised.");
-        if let Some(mount) = specs().find_map(|spec| WritableMount::of(spec)) {
-            finding.reasons.push(format!("{}.", mount.why_advice_is_withheld(&name)));
-        } else if specs().any(|spec| keeps_data(&runs.prepared.setup, spec)) {
-            finding.reasons.push(why("keeps data"));
-        } else if specs().any(|spec| must_run_once(spec, &runs.prepared.setup)) {
-            finding.reasons.push(why("looks like a program that must run only once"));
+        let profile = runs.prepared.profiles.get(&service);
+        let why = profile.and_then(|profile| withheld(DataRisk::Concurrency, profile, Situation::default()));
+        if let Some(why) = &why {
+            let reason = why.clause(&name, &runs.prepared.deploy.stack, Locale::ENGLISH) + ".";
+            let correction = why.correction(Locale::ENGLISH).map(|how| format!(" {how}"));
+            finding.reasons.push(reason + &correction.unwrap_or_default());
         }
+        finding.withheld = why.filter(|_| !evidence.accepted.has(Some(&name), finding.code));
     }
     if finding.code == kinds::outage::KIND.code
         && finding.advice.is_empty()

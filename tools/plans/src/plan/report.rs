@@ -1,5 +1,6 @@
 //! A plan together with what [`Plan`] has no field for, and the plans of several stacks.
 use docker_commands::suggest::closest;
+use reports::locale::Locale;
 use scenarios::sites::SiteList;
 use sim_core::kernel::{SortedMap, SortedSet};
 
@@ -116,7 +117,16 @@ impl PlanReport {
                 finding.unwritten?
             ))
         };
-        self.findings.iter().filter_map(line).collect()
+        let unclear = |finding: &ReportedFinding| {
+            let (service, why) =
+                finding.service.as_ref().zip(finding.withheld.as_ref().filter(|why| why.is_unclear))?;
+            let clue = why.clue.clause("it", &self.plan.stack, Locale::ENGLISH);
+            Some(format!(
+                "{}: start-first or a second replica (it is unclear whether two tasks may run at once: {clue})",
+                plain(service)
+            ))
+        };
+        self.findings.iter().flat_map(|finding| [line(finding), unclear(finding)]).flatten().collect()
     }
 
     /// The scenarios of its findings, if they were asked for.

@@ -4,11 +4,12 @@ mod json;
 use reports::internal::SITES_MAX;
 use reports::locale::Locale;
 use reports::{Tone, counted};
+use sim_core::internal::SortIndirect;
 use sim_core::kernel::SortedSet;
 
-use crate::audit::{Audit, Risk};
+use crate::audit::{Audit, Inherent, Risk, SingleNode};
 use crate::findings::{Level, risks};
-use crate::words::{Names, grouped, plain};
+use crate::words::{Names, full_list, grouped, plain};
 use reports::document::terminal;
 use reports::document::{Block, Document, Entry, Language, Span};
 
@@ -77,11 +78,15 @@ pub(super) fn document(audit: &Audit, medium: Medium<'_>) -> Document {
         let rows = counted((shown - detailed) as u64, "row");
         blocks.push(Block::plain(format!("The details of {rows} did not fit.")));
     }
+    blocks.extend(single_node(audit).map(Block::plain));
     if !audit.fine.is_empty() && remarks != Remarks::None {
         blocks.push(Block::Paragraph(Tone::Good, format!("Fine: {}.", audit.fine.join("; "))));
     }
     blocks.extend(inherent(audit).filter(|_| remarks != Remarks::None).map(Block::plain));
     blocks.extend(accepted(audit).map(Block::plain));
+    if matches!(medium, Medium::Terminal | Medium::Page { .. }) {
+        blocks.push(profiles(audit));
+    }
     blocks.extend((!footnote.is_empty()).then_some(Block::Footnote(footnote)));
     Document { name: "audit".to_owned(), blocks }
 }
@@ -96,6 +101,41 @@ fn sites(audit: &Audit, medium: Medium<'_>) -> Vec<String> {
         audit.sites.sentences(audit.stack.as_deref().unwrap_or_default(), limit, Locale::ENGLISH);
     sentences.extend(audit.load_balancer.clone());
     sentences
+}
+
+/// The line about the rows that a single node does not have. None if the user has named a cluster.
+fn single_node(audit: &Audit) -> Option<String> {
+    let result = match audit.single_node.as_ref()? {
+        SingleNode::TooSmall => "The stack needs several nodes".to_owned(),
+        SingleNode::Without(gone) if gone.is_empty() => "No row vanishes on a single node".to_owned(),
+        SingleNode::Without(gone) if gone.len() == actionable_count(audit) && gone.len() > 1 => {
+            "All rows vanish on a single node".to_owned()
+        }
+        SingleNode::Without(gone) => {
+            let numbers: Vec<String> = gone.iter().map(|index| (index + 1).to_string()).collect();
+            let (rows, vanish) = if gone.len() == 1 { ("Row", "vanishes") } else { ("Rows", "vanish") };
+            format!("{rows} {} {vanish} on a single node", full_list(&numbers))
+        }
+    };
+    Some(format!("{result}. State your nodes with --managers and --workers."))
+}
+
+/// What each service is taken for, as far as there is evidence.
+fn profiles(audit: &Audit) -> Block {
+    let mut lines = Vec::new();
+    for profile in &audit.profiles {
+        let known = profile
+            .parts
+            .iter()
+            .filter_map(|part| Some((part.evidence.as_ref()?, format!("{}: {}", part.key, part.value))));
+        let parts: Vec<String> = grouped(known)
+            .into_iter()
+            .map(|(evidence, parts)| format!("{} ({evidence})", parts.join(", ")))
+            .collect();
+        let service = plain(Names(audit.stack.as_deref()).of(&profile.service));
+        lines.push(vec![Span::Words(format!("{service}: {}", parts.join("; ")))]);
+    }
+    Block::Fold("Profiles".to_owned(), vec![Block::List(lines)])
 }
 
 /// The number of risks that the owner can act on. They come first.
@@ -138,16 +178,20 @@ fn how_to_accept(audit: &Audit, risk: &Risk) -> String {
 
 /// One sentence about the risks that no setting avoids. None if there are none.
 fn inherent(audit: &Audit) -> Option<String> {
-    let cases =
-        audit.risks.iter().filter(|risk| risk.is_inherent && !risk.is_accepted).flat_map(|risk| &risk.cases);
-    let (of_releases, of_node): (Vec<_>, Vec<_>) =
-        cases.partition(|case| ["broken-image", "missing-image"].contains(&case.event));
-    let services: SortedSet<&String> = of_releases.iter().flat_map(|case| &case.service).collect();
-    let node = (!of_node.is_empty()).then(|| "nothing runs while the only node is down".to_owned());
-    let release = Names(audit.stack.as_deref())
-        .any(services)
-        .map(|names| format!("a bad release interrupts a service with data ({})", plain(&names)));
-    let parts: Vec<String> = node.into_iter().chain(release).collect();
+    let risks = audit.risks.iter().filter(|risk| !risk.is_accepted);
+    let mut by_kind = grouped(risks.filter_map(|risk| Some((risk.inherent?, &risk.services))));
+    by_kind.sort_indirect_by_key(|(kind, _)| *kind);
+    let mut parts = Vec::new();
+    for (kind, services) in by_kind {
+        let services: SortedSet<&String> = services.into_iter().flatten().collect();
+        let names = plain(&Names(audit.stack.as_deref()).any(services).unwrap_or_default());
+        parts.push(match kind {
+            Inherent::OnlyNode => "nothing runs while the only node is down".to_owned(),
+            Inherent::ReleaseWithData => format!("a bad release interrupts a service with data ({names})"),
+            Inherent::LostCache => format!("what is taken for a cache starts empty ({names})"),
+            Inherent::LostReplica => format!("some requests fail until a lost replica is noticed ({names})"),
+        });
+    }
     (!parts.is_empty()).then(|| format!("Inherent in this setup: {}.", parts.join("; ")))
 }
 
@@ -214,7 +258,8 @@ fn entry(audit: &Audit, risk: &Risk, index: usize, medium: Medium<'_>) -> Entry 
     }
     .to_uppercase();
     let text = risk.text.clone();
-    Entry { level: risk.level, label, text, place: None, reasons: Vec::new(), body, alert: None }
+    let place = risk.at.as_ref().map(|at| plain(&format!("{}:{}", at.file, at.line)));
+    Entry { level: risk.level, label, text, place, reasons: Vec::new(), body, alert: None }
 }
 
 /// The commands, the cases and the scenario of a risk. Commands and cases are each cut at `lines_max`.

@@ -367,7 +367,8 @@ impl FinishedRun<'_> {
         let current_fates = || forecast.cloned().unwrap_or_else(|| fates(service.id, self.cluster));
         // A service without a port that did not run before may be meant to do its work and exit.
         let has_run = before.is_some_and(|before| !before.running.is_empty());
-        let must_last = !runs_once(after) && (has_run || !published_ports(after).is_empty());
+        let must_last =
+            !runs_once(after, &self.trial.setup) && (has_run || !published_ports(after).is_empty());
         let lacks_tasks = || {
             running_tasks(service.id, store, self.cluster, false).is_empty()
                 || current_fates().contains(&Fate::Done)
@@ -390,7 +391,7 @@ impl FinishedRun<'_> {
             end,
             fates: if has_fates { current_fates() } else { Vec::new() },
             repeats,
-            is_meant_to_pause: runs_once(&service.spec) || repeats || is_one_shot,
+            is_meant_to_pause: runs_once(&service.spec, &self.trial.setup) || repeats || is_one_shot,
         }
     }
 

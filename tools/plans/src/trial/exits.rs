@@ -1,7 +1,7 @@
 //! Programs that end by themselves, and what becomes of their replicas.
 use scenarios::Cluster;
 use scenarios::cluster::secs;
-use scenarios::sites::published_ports;
+use scenarios::profile::{Clue, Role};
 use sim_core::Store;
 use sim_core::internal::{RestartLoop, tasks_by_replica};
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
@@ -129,14 +129,15 @@ pub(super) fn missing_need(service: ServiceId, recording: &Recording, start: Sim
     })
 }
 
-/// True if the tasks of a service are meant to do some work, exit with code 0 and be restarted later, as a cron job
-/// is. `did_repeat` says whether the old tasks did so. It is `None` for a new service, which is periodic if it has a
-/// long restart delay and no published port.
+/// True if the tasks of a service are meant to do some work, exit with code 0 and be restarted later, as a cron job is. That is its
+/// role, unless its old tasks show more: `did_repeat` says whether they did so. It is `None` for a new service.
 pub(super) fn is_periodic(setup: &Setup, spec: &ServiceSpec, did_repeat: Option<bool>) -> bool {
-    let delay = restart_delay(spec);
-    match did_repeat {
-        Some(did_repeat) => did_repeat && lifetime(setup, spec).unwrap_or_default() + delay >= PERIOD_MIN,
-        None => delay >= PERIOD_MIN && published_ports(spec).is_empty(),
+    let role = Role::of(&[spec], false, setup);
+    match did_repeat.filter(|_| role.clue != Clue::Stated) {
+        Some(did_repeat) => {
+            did_repeat && lifetime(setup, spec).unwrap_or_default() + restart_delay(spec) >= PERIOD_MIN
+        }
+        None => matches!(role.value, Role::Periodic(_)),
     }
 }
 

@@ -80,8 +80,12 @@ fn may_keep_restarting(
             Some(UpdateState::Updating | UpdateState::RollbackStarted | UpdateState::RollbackCompleted) => {
                 false
             }
-            Some(UpdateState::Completed) | None => recent_end(service, cluster, start, settled)
-                .is_some_and(|end| end != TaskEnd::Completed || !runs_once(&service.spec)),
+            Some(UpdateState::Completed) | None => {
+                recent_end(service, cluster, start, settled).is_some_and(|end| {
+                    end != TaskEnd::Completed
+                        || !runs_once(&service.spec, cluster.simulation().view().setup())
+                })
+            }
         }
 }
 

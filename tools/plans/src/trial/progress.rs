@@ -197,7 +197,7 @@ pub(crate) fn working<'a>(
 ) -> impl Iterator<Item = &'a Task> + use<'a> {
     let setup = cluster.simulation().view().setup();
     let id = service.id;
-    let runs_once = runs_once(&service.spec);
+    let runs_once = runs_once(&service.spec, cluster.simulation().view().setup());
     cluster.store().into_iter().flat_map(move |store| {
         store.tasks_of_service(id).map(|task| &**task).filter(move |task| {
             let host = task.node.and_then(|node| store.node(node)).map(|node| node.host);

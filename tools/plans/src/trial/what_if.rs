@@ -53,8 +53,9 @@ pub(crate) fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure
         first_run.values().filter_map(|run| run.before.as_deref()).map(image).collect();
     let released = |service: &'_ ServicePlan| {
         let spec = first_run.get(&full_name(runs, &service.name))?.after.as_deref()?;
-        let is_released =
-            service.action == Action::Update && !running_images.contains(image(spec)) && !runs_once(spec);
+        let is_released = service.action == Action::Update
+            && !running_images.contains(image(spec))
+            && !runs_once(spec, &runs.prepared.setup);
         is_released.then_some(spec)
     };
     let (updated, specs): (Vec<&ServicePlan>, Vec<&ServiceSpec>) =

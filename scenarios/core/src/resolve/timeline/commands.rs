@@ -16,6 +16,7 @@ use crate::declared::DeclaredCommand;
 use crate::docker::{self, CommandError, PastedText, Surroundings};
 use crate::error::{Location, NameKind, Problem};
 use crate::file::{EntryFile, TextOrList, YamlText};
+use crate::profile::read_statements;
 use crate::prompt::{ClientHost, client_host};
 use crate::source_file::TextPosition;
 
@@ -266,6 +267,10 @@ impl Timeline<'_> {
         let docker::ParsedCommand { command, extended, .. } = docker::parse_extended(&line, &surroundings)?;
         created_services(&command).iter().for_each(|create| self.add_service(create));
         self.replicas.apply(&command)?;
+        let (stack_files, stack) = stack_files.take().unzip();
+        if let (Some(stack), DockerCommand::Stack(StackCommand::Deploy(deploy))) = (&stack, &command) {
+            read_statements(stack, deploy).map_err(docker::stack_refusal)?.store_in(&mut reader.extensions);
+        }
         if let DockerCommand::Service(ServiceCommand::Update { service, changes, .. }) = &command {
             for change in changes {
                 if let SpecChange::Hostname(hostname) = change {
@@ -278,7 +283,7 @@ impl Timeline<'_> {
         }
         let id = CommandId(self.commands);
         self.commands += 1;
-        self.stack_files.declare(id, &stack_files.borrow(), input.position, &mut reader.declared);
+        self.stack_files.declare(id, &stack_files.unwrap_or_default(), input.position, &mut reader.declared);
         reader.extensions.commands.extend(extended.map(|extended| (id, Arc::new(extended))));
         reader
             .extensions

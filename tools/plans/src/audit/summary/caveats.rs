@@ -1,6 +1,7 @@
 //! What an audit has left out, could not know, or has assumed.
 use reports::counted;
 use scenarios::known_images;
+use scenarios::profile::{Answer, Clue};
 use sim_core::internal::SortIndirect;
 use sim_core::kernel::SortedSet;
 use sim_core::model::ServiceSpec;
@@ -115,13 +116,18 @@ fn untried_partition(model: &Model) -> Option<String> {
 
 /// A sentence that names the services which may keep data in their containers unnoticed, the likeliest first.
 fn unchecked_data(model: &Model) -> Option<String> {
-    let mut unchecked: Vec<_> =
-        model.services.iter().filter(|(_, service)| service.is_judged && !service.has_data).collect();
+    let mut unchecked: Vec<_> = model
+        .services
+        .iter()
+        .filter(|(_, service)| {
+            service.is_judged && !service.has_data && service.profile.data.clue != Clue::Stated
+        })
+        .collect();
     unchecked.retain(|(_, service)| {
         let image = &service.spec.task.container.image;
         known_images::of_reference(image).is_none() && model.setup.extensions().data_of(image).is_none()
     });
-    unchecked.sort_indirect_by_key(|(_, service)| !service.must_run_once);
+    unchecked.sort_indirect_by_key(|(_, service)| service.profile.concurrent.value == Answer::Yes);
     let names = model.names().any(unchecked.into_iter().map(|(name, _)| name))?;
     Some(format!("Not checked for data (unknown image, no volume): {names}."))
 }

@@ -11,7 +11,6 @@ use crate::audit::harm::{Case, Cause, Length, Proof};
 use crate::audit::model::Service;
 use crate::audit::rows::Family;
 use crate::audit::seeds::Frequency;
-use crate::findings::Level;
 use crate::trial::Cause as RequestCause;
 use crate::words::{grouped, list, memory, obstacle_name, span, time_spent};
 
@@ -28,11 +27,19 @@ impl Wording<'_> {
         }
         text.push_str(&self.assumption());
         text.push('.');
+        text.extend(self.remark_on_attempts());
         text.extend(self.remark_on_time());
         if ends_by_itself {
             text.push_str(&self.remarks_on_length());
         }
         text + &self.remarks_on_consequences() + &self.remarks_on_certainty()
+    }
+
+    /// A sentence on the `max_attempts` that this row stands for, too. It begins with a space.
+    fn remark_on_attempts(&self) -> Option<String> {
+        let is_covered = self.row.cause == Cause::NotRestarted && self.row.family != Family::TaskFailures;
+        let limited = self.services_where(|service| is_covered && service.lasting_attempts().is_some());
+        Some(format!(" Also, separate incidents use up the max_attempts of {}.", self.names.any(limited)?))
     }
 
     /// Sentences on the services that suffer only with some seeds, and on needs that are assumed. Each begins with a space.
@@ -75,11 +82,7 @@ impl Wording<'_> {
             Cause::HostPath => {
                 format!("{} on the host, and nothing keeps {pronoun} on that node", place("folder"))
             }
-            Cause::InContainer => {
-                let is_problem = self.row.level(self.model) == Level::Problem;
-                let remark = if is_problem { "" } else { ", which is fine only for a cache" };
-                format!("No named volume holds the data, so each new task starts empty{remark}")
-            }
+            Cause::InContainer => "No named volume holds the data, so each new task starts empty".to_owned(),
             Cause::FolderPerHostname => {
                 "The data folder is named after the container's host name, which changes".to_owned()
             }
@@ -115,6 +118,11 @@ impl Wording<'_> {
             Cause::NotRestarted if self.row.family == Family::EngineRestart => {
                 format!(
                     "{possessive} restart_policy does not replace a task that has ended normally (assumed: the program exits with code 0 on its stop signal)"
+                )
+            }
+            Cause::NotRestarted if self.row.family == Family::TaskFailures => {
+                format!(
+                    "{possessive} restart_policy counts each lost node against max_attempts, and only an update, a new leader or the end of a window gives attempts back"
                 )
             }
             Cause::NotRestarted => {

@@ -1,6 +1,9 @@
 //! The sentences about the remedy of a row.
 use reports::counted;
-use scenarios::advice::internal::is_proxy;
+use reports::internal::Withheld;
+use reports::locale::Locale;
+use scenarios::advice::DataRisk;
+use scenarios::profile::{Clue, Data};
 use sim_core::kernel::SortedSet;
 
 use super::Wording;
@@ -73,7 +76,8 @@ impl Wording<'_> {
                 "back up the data first, as the change starts {pronoun} empty. Then {change}{and_pin}, and restore the data"
             )
         };
-        let are_proxies = self.members().all(|service| is_proxy(&service.spec, &self.model.setup));
+        let is_certain = |clue: &Clue| matches!(clue, Clue::Proxy | Clue::Stated);
+        let migrate_nothing = self.members().all(|service| is_certain(&service.profile.migrates.clue));
         let on_failure = distinct(self.members().flat_map(|service| remedy.failure_settings(service)));
         let on_failure = Vec::from_iter(on_failure.iter().map(RepairSetting::as_key)).join(" and ");
         let main = match remedy {
@@ -104,8 +108,8 @@ impl Wording<'_> {
                 };
                 format!("{}{remark}{and_pin}", list(&settings))
             }
-            Remedy::Rollback if are_proxies => "failure_action: rollback".to_owned(),
-            Remedy::RollbackStartFirst if are_proxies => {
+            Remedy::Rollback if migrate_nothing => "failure_action: rollback".to_owned(),
+            Remedy::RollbackStartFirst if migrate_nothing => {
                 format!("failure_action: rollback and order: start-first, if {pronoun} can run twice")
             }
             Remedy::Rollback => "failure_action: rollback, unless releases migrate a database".to_owned(),
@@ -171,8 +175,10 @@ impl Wording<'_> {
             }
             Some(Harm::CrashLoop) => Some("tasks are in a crash loop".to_owned()),
             _ if gain.is_some() => None,
-            _ if self.services.iter().any(|(_, case)| self.events[case.event].kind.is_restart()) => {
-                Some(format!("{} back after the restart", self.inflect("it comes", "they come")))
+            _ if self.services.iter().any(|(_, case)| self.events[case.event].ends_all_tasks()) => {
+                let when =
+                    if self.row.family == Family::TaskFailures { "each time" } else { "after the restart" };
+                Some(format!("{} back {when}", self.inflect("it comes", "they come")))
             }
             _ => Some(
                 if had_requests { "no request fails" } else { "a replica serves all the time" }.to_owned(),
@@ -216,27 +222,46 @@ impl Wording<'_> {
         };
         let order = self.with_stop_first(&self.services_where(Service::overlaps_on_data));
         format!(
-            "No fix tried: a pin would take sites down with that node, and none is known to need this data. If the data matters (`data` under `x-swarm-sim`), {first}pin {pronoun} to the node that has its data{order}."
+            "No fix tried: a pin would take sites down with that node, and none is known to need this data. If the data matters (`x-swarm-sim: {{data: lasting}}`), {first}pin {pronoun} to the node that has its data{order}."
         )
+    }
+
+    /// A clue about a service of the row, which is `it` if there is no other.
+    fn clause(&self, service: &str, clue: &Clue) -> String {
+        let subject = if self.services.len() == 1 { "it" } else { self.names.of(service) };
+        clue.clause(subject, self.names.0.unwrap_or_default(), Locale::ENGLISH)
+    }
+
+    /// The evidence for which a change with this risk is withheld from the services of the row, and the sentence that says how to
+    /// correct it. That begins with a space, or is empty.
+    fn evidence(&self, risk: DataRisk) -> (String, String) {
+        let all = self
+            .services
+            .iter()
+            .filter_map(|(name, _)| Some((*name, self.model.services[*name].withheld(risk)?)));
+        let all: Vec<(&str, Withheld)> = all.collect();
+        let Some((name, first)) = all.first() else {
+            return ("no trial has shown it to be safe".to_owned(), String::new());
+        };
+        let others = if all.len() > 1 { " (--details has the others)" } else { "" };
+        let correction =
+            first.correction(Locale::ENGLISH).filter(|_| self.model.is_assumed).map(|how| format!(" {how}"));
+        (self.clause(name, &first.clue) + others, correction.unwrap_or_default())
     }
 
     /// Why the row has no fix: none is safe, or the one that was tried did not help.
     pub(in crate::audit) fn why_no_fix(&self) -> String {
-        let pronoun = self.inflect("it", "they");
         let has = self.inflect("it has", "they have");
         let no_rollback = || {
-            let data = match self.services_where(|service| !service.has_data).is_empty() {
-                true => format!("{has} data"),
-                false => format!("{pronoun} may use a database"),
-            };
+            let (clue, correction) = self.evidence(DataRisk::Downgrade);
             format!(
-                "{data} that a new version may migrate, so a rollback is not advised. Try releases on a copy."
+                "a rollback is not advised, as a release may migrate data: {clue}. Try releases on a copy.{correction}"
             )
         };
         let withholds_rollback = |remedy| {
             matches!(remedy, Remedy::StartFirst | Remedy::HealthCheck | Remedy::HealthCheckStartFirst)
                 && self.row.cause == Cause::NoRollback
-                && self.members().all(|service| service.may_migrate_data)
+                && self.members().all(|service| service.withheld(DataRisk::Downgrade).is_some())
         };
         let manual = self.manual_repair().map(|repair| format!(" {repair}")).unwrap_or_default();
         let failure = || match self.row.is_tried {
@@ -262,16 +287,26 @@ impl Wording<'_> {
                 let rest = if lacks_rollback { format!(" Also, {}", no_rollback()) } else { manual.clone() };
                 format!("No fix found. This was tried: {}. Then {}.{rest}", self.remedy(None), self.shortage(&self.row.shortage))
             }
-            Remedy::Withheld(Reason::HasData) => format!("No fix tried: {has} data, so a second task needs replication in the program itself.{manual}"),
+            Remedy::Withheld(Reason::HasData) if self.members().all(|service| service.profile.data.value == Data::Lasting) => {
+                format!("No fix tried: {has} data, so a second task needs replication in the program itself.{manual}")
+            }
+            Remedy::Withheld(Reason::HasData | Reason::MayRunOnce) => {
+                let (clue, correction) = self.evidence(if self.row.cause == Cause::Together { DataRisk::Relocation } else { DataRisk::Concurrency });
+                format!("No fix tried: two replicas may be unsafe, as {clue}.{correction}{manual}")
+            }
+            Remedy::Withheld(Reason::IsCache) => {
+                let clue = self.clause(self.services[0].0, &self.model.services[self.services[0].0].profile.data.clue);
+                let correction = if self.model.is_assumed { " If its data matters, write `x-swarm-sim: {data: lasting}` in the service." } else { "" };
+                format!("No fix tried: this is taken for a cache, as {clue}.{correction}")
+            }
             Remedy::Withheld(Reason::MayMigrateData) => format!("No fix tried: {}", no_rollback()),
-            Remedy::Withheld(Reason::IsMigration) => format!("No fix tried: {pronoun} may run a migration, which a restart would repeat."),
+            Remedy::Withheld(Reason::IsMigration) => format!("No fix tried: a restart may repeat a migration, as {}.", self.evidence(DataRisk::Repetition).0),
             Remedy::Withheld(Reason::DataPerReplica) if self.row.cause != Cause::SharedByReplicas => {
                 "No fix tried: Swarm cannot pin single replicas. If they need the same files, merge these and keep one pinned replica. Otherwise give each a pinned service and a volume of its own.".to_owned()
             }
             Remedy::Withheld(Reason::DataPerReplica) => {
                 "No fix tried: Swarm cannot pin single replicas. Give each a pinned service and a volume of its own.".to_owned()
             }
-            Remedy::Withheld(Reason::MayRunOnce) => format!("No fix tried: two replicas may be unsafe.{manual}"),
             Remedy::Withheld(Reason::FixedUsers) => {
                 "No fix tried: users do not follow a port in host mode to another node. Use the routing mesh, or a load balancer that checks all nodes (`load_balancer: true` under `x-swarm-sim`).".to_owned()
             }

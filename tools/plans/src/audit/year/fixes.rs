@@ -4,6 +4,7 @@ use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
 use scenarios::{Cluster, Scenario, ScenarioOptions};
 use sim_core::internal::SortIndirect;
 use sim_core::internal::measure::Ratio;
+use sim_core::internal::obstacles::ObstacleKind;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::FailureCause;
 use sim_core::record::Keep;
@@ -61,7 +62,7 @@ impl Year {
         let mut impacts = SiteMeter::new(&outcome.recording, outcome.simulation.view()).impacts();
         impacts.retain(|impact| !impact.costs.is_empty());
         impacts.sort_indirect_by_key(SiteImpact::availability);
-        let mut fixes = SiteFixes::default();
+        let mut fixes = SiteFixes { on_single_node: self.on_single_node(options), ..SiteFixes::default() };
         if impacts.is_empty() {
             return fixes;
         }
@@ -91,9 +92,15 @@ impl Year {
                 }
                 (None, None) => SiteFix::Unknown,
             };
-            fixes.0.insert(name.clone(), fix);
+            fixes.by_site.insert(name.clone(), fix);
         }
         fixes
+    }
+
+    /// The availability of the worst site in the same year on a single node. None if the user has named a cluster, or if the stack needs
+    /// more nodes.
+    fn on_single_node(&self, options: &ScenarioOptions) -> Option<Ratio> {
+        self.on_single_node.as_ref()?.availabilities_with(&[], options)?.into_values().min()
     }
 
     /// True if only a second task would help, and the service has data.
@@ -140,7 +147,7 @@ fn risk_behind<'a>(audit: &'a Audit, impact: &SiteImpact<'_>) -> Option<&'a Risk
             SiteObstacle::Absent => is_of_service && case.event == "none",
             SiteObstacle::Waits(kind) => {
                 is_of_service
-                    && is_loss
+                    && (is_loss || *kind == ObstacleKind::RestartsGivenUp)
                     && (case.obstacle == Some(*kind) || !case.breakdown.time_of(*kind).is_zero())
             }
             // The users of an audit avoid a lost node.

@@ -1,7 +1,8 @@
 //! Tasks that have ended, and that the restart policy does not replace.
 use reports::counted;
-use scenarios::advice::internal::{Evidence, is_migration};
+use scenarios::advice::internal::Evidence;
 use scenarios::dump::internal::ErrorClass;
+use scenarios::profile::Profile;
 use sim_core::RestartRefusal;
 use sim_core::internal::obstacles::{Obstacle, ObstacleKind};
 use sim_core::model::TaskState;
@@ -97,7 +98,7 @@ pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
                 .assuming("it works this time"),
         );
     }
-    if !service.is_job() && !case.spec(service.name()).is_some_and(is_migration) {
+    if !service.is_job() && !case.profile(service.name()).is_some_and(Profile::is_migration) {
         let evidence = Evidence { has_users: true, ..Evidence::default() };
         for mut candidate in settings::candidates(group, Obstacle::RestartsGivenUp(refusal), &evidence) {
             if !is_server {

@@ -1,18 +1,16 @@
 //! Going back from an update that has failed, if that cannot harm data.
-use scenarios::advice::keeps_data;
+use scenarios::advice::{DataRisk, keeps_data};
 use scenarios::dump::internal::{ErrorClass, ReplicaHistory, ServiceHistory, TaskRecord};
 use sim_core::internal::FailureScope;
 use sim_core::model::UpdateState;
 use stacks::api::ContainerSpec;
 
-use crate::databases::Databases;
 use crate::doctor::case::{Case, DAY};
 use crate::doctor::commands::words;
 use crate::doctor::draft::{Candidate, Draft};
 use crate::findings::versions::refuses_data;
 use crate::inputs::releases;
-use crate::specs::{existing, starts_first};
-use crate::unknown::Unknown;
+use crate::specs::starts_first;
 
 /// The errors that concern a whole registry, and so the old image too.
 const REGISTRY_ERRORS: [ErrorClass; 4] = [
@@ -136,13 +134,11 @@ pub(super) fn offer<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, draft: &m
         old.is_some() || previous.image != service.service.spec.task_template.container_spec.image;
     let has_run = is_recent || service.tasks().any(|task| task.is_current && task.may_have_run());
     let may_have_migrated = changes_image && has_run && unreadable_version(case, service).is_none();
-    if may_have_migrated && keeps_data(setup, &create.spec) {
+    let has_database = may_have_migrated && case.withheld(name, DataRisk::Downgrade).is_some();
+    if has_database && keeps_data(setup, &create.spec) {
         draft.row.notes.push(format!("A rollback of {name} is only safe if the new version has not changed its data. Read its log, and make a backup first."));
         return None;
     }
-    let unknown = Unknown::default();
-    let has_database =
-        may_have_migrated && Databases::of(existing(setup), setup, &unknown).may_be_migrated_by(create);
     let unless = if has_database { ", unless the new version has migrated a database" } else { "" };
     let with_image = old.map(|old| case.update(service, &["--image", old]));
     // A rollback cannot add a constraint.

@@ -159,9 +159,9 @@ fn not_kept(case: &Case<'_>, service: &ServiceHistory<'_>, cluster: &Cluster) ->
     let container = &case.spec(name)?.task.container;
     let behaviour = case.copy.as_ref()?.setup.extensions().data_of(&container.image)?;
     let has_new_folder = behaviour.per_hostname && container.hostname.is_empty();
-    known_images::of_reference(image(now)).filter(|known| {
+    known_images::of_reference(image(now)).filter(|_| {
         has_new_folder
-            || !known.is_cache()
+            || case.profile(name).is_some_and(|profile| profile.data.value.matters())
                 && behaviour.second_writer.is_some_and(|reaction| reaction != SecondWriter::Shares)
     })?;
     let data =

@@ -1,6 +1,6 @@
 //! Elasticsearch sizes its heap by the memory of its node, because nothing else tells it a size.
-use scenarios::advice::internal::has_word;
 use scenarios::known_images::tag_of;
+use scenarios::profile::names::has_word;
 
 use crate::findings::commands::{self, file_name};
 use crate::findings::configured::ConfiguredService;

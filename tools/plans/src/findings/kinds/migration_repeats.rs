@@ -1,5 +1,5 @@
 //! A service only migrates a database, and its restart policy starts it again whenever it has finished.
-use scenarios::advice::internal::has_word;
+use scenarios::profile::names::has_word;
 use shell::internal::outline_of_check;
 use sim_core::model::setup::image_name;
 

@@ -1,5 +1,6 @@
 //! The labels of a service ask for a route, and the proxy does not make one of them.
 mod dependents;
+mod hosts;
 mod middlewares;
 
 use reports::proxy_sentence;
@@ -22,7 +23,7 @@ pub(crate) const KIND: Kind = Kind {
     topic: Topic::Reachability,
     meaning: &[
         "the proxy does not see the labels of a service, or drops them: they are on the container, lack the port or \
-              `traefik.enable`, are misspelt or for another version, or name something that does not exist",
+              `traefik.enable`, are misspelt or for another version, have a rule that never matches, or name something that does not exist",
     ],
     find: |evidence| reach::in_plan(evidence, check),
 };
@@ -87,6 +88,7 @@ impl RouteCheck<'_> {
             .or_else(|| {
                 routed.notices.iter().find_map(|notice| self.explain_notice(notice.problem, &notice.name))
             })
+            .or_else(|| self.never_matches())
             .or_else(|| self.enable_lost())
             .or_else(|| self.old_syntax());
         let mut findings = Vec::from_iter(first_flaw);
@@ -244,6 +246,9 @@ impl RouteCheck<'_> {
             ProxyProblem::InvalidValue if route.is_some() => {
                 printable = if is_readable_label(&label, culprit) { culprit } else { "" };
                 let remedy = match route?.needs_old_syntax {
+                    _ if !culprit.is_ascii() => {
+                        "Traefik takes only ASCII in a host name: write it in Punycode, which begins with xn--."
+                    }
                     true => "Traefik 3 takes one argument: write Host(`a`) || Host(`b`).",
                     false => {
                         "Write the rule like Host(`shop.example`) && PathPrefix(`/api`), with backticks."

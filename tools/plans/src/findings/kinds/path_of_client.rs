@@ -1,10 +1,8 @@
-//! A service that can run on several nodes mounts a file that lies beside the stack file.
-use sim_core::model::spec::Mount;
+//! A service that can run on several nodes mounts a path of the machine that deploys.
+use scenarios::profile::{Answer, Clue, Statement, local_paths};
 
 use crate::findings::configured::ConfiguredService;
-use crate::findings::places::is_same_path;
 use crate::findings::{Kind, Level, ReportedFinding, Topic, settings};
-use crate::inputs::assumed::eligible;
 use crate::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
@@ -12,7 +10,7 @@ pub(crate) const KIND: Kind = Kind {
     level: Level::Warning,
     topic: Topic::Settings,
     meaning: &[
-        "a service that can run on several nodes mounts a relative path, which docker does not copy to them",
+        "a service that can run on several nodes mounts a relative or home path, which docker does not copy to them",
     ],
     find: |evidence| settings::in_plan(evidence, rule),
 };
@@ -22,37 +20,16 @@ pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Repor
 }
 
 fn find(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
-    let stack = service.context.source?.stack;
-    let node_count = match service.outcomes.first() {
-        Some(run) => run.eligible,
-        None => eligible(service.context.setup, service.after).len(),
-    };
-    if node_count < 2 {
+    let setup = service.context.setup;
+    let paths = local_paths(service.after, setup);
+    let (Answer::Unclear, Clue::ClientPaths(sources)) = (paths.value, paths.clue) else { return None };
+    if !service.has_choice_of_nodes() {
         return None;
     }
-    let data: Vec<&Mount> =
-        service.data_mounts(service.after).iter().map(|data_mount| data_mount.mount).collect();
-    let lines = stack.service_words(service.key, &["volumes"]);
-    let relative = lines.iter().filter(|line| line.starts_with('.')).filter_map(|line| {
-        let (source, target) = line.split_once(':')?;
-        let target = target.split(':').next()?;
-        let mut mounts = service.container().mounts.iter();
-        mounts
-            .any(|mount| is_same_path(&mount.target, target) && !data.contains(&mount))
-            .then_some((source, target))
-    });
-    let (sources, targets): (Vec<String>, Vec<&str>) =
-        relative.map(|(source, target)| (plain(source), target)).unzip();
-    let text = format!(
-        "{} mounts {}, which only the machine that deploys is known to have.",
-        service.name,
-        list(&sources)
-    );
-    let reason = "A node without that path rejects the task. Configs reach every node.";
-    Some(
-        service
-            .finding(&KIND, text, &[reason])
-            .at_keys(&["volumes", targets.first()?])
-            .caused_by(list(&sources)),
-    )
+    let (_, target) = Statement::of(service.after, setup)?.client_paths.first()?;
+    let sources = plain(&list(&sources));
+    let text = format!("{} mounts {sources}, which only the deploying node is known to have.", service.name);
+    let reason = "A node without the path rejects the task. Use a config, or pin the service. If all nodes have the path, write \
+                  `x-swarm-sim: {paths: everywhere}` in the service.";
+    Some(service.finding(&KIND, text, &[reason]).at_keys(&["volumes", target]).caused_by(sources))
 }

@@ -1,5 +1,5 @@
 //! Two stacks that are planned together publish the same port.
-use scenarios::advice::internal::has_word;
+use scenarios::profile::names::has_word;
 use sim_core::model::{PortConfig, PublishMode};
 
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim};

@@ -1,6 +1,6 @@
 //! nginx or HAProxy keeps the addresses of tasks that the deployment replaces.
-use scenarios::advice::internal::has_word;
 use scenarios::known_images;
+use scenarios::profile::names::has_word;
 use scenarios::sites::calls::{self, Directory};
 use sim_core::model::EndpointMode;
 use sim_core::model::command::ServiceCreate;

@@ -103,13 +103,9 @@ fn consequence(name: &str, second_writer: Option<SecondWriter>) -> String {
 
 /// True if another service writes to the same place all the time, so that it has several writers on purpose.
 fn has_other_writer(service: &DeployedService<'_>, data_mount: &DataMount<'_>) -> bool {
-    let others = service
-        .prepared
-        .deploy
-        .services
-        .iter()
-        .map(|create| &create.spec)
-        .filter(|spec| spec.annotations.name != service.after.annotations.name && !runs_once(spec));
+    let others = service.prepared.deploy.services.iter().map(|create| &create.spec).filter(|spec| {
+        spec.annotations.name != service.after.annotations.name && !runs_once(spec, service.context.setup)
+    });
     others.flat_map(|spec| service.writable_mounts(spec)).any(|other| other.place == data_mount.place)
 }
 

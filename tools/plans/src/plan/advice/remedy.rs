@@ -1,16 +1,15 @@
-//! Which rules of [`scenarios::advice`] are safe for a service, and the settings that they give it.
+//! Which rules of [`scenarios::advice`] can help a service, and the settings that they give it.
 use std::sync::Arc;
 
 use scenarios::advice::internal::named::STOP_FIRST;
 use scenarios::advice::internal::repairs_for;
-use scenarios::advice::{DataRisk, RULES, Rule, ServiceOption, SettingValue, Symptom, keeps_data};
+use scenarios::advice::{RULES, Rule, ServiceOption, SettingValue, Symptom};
 use scenarios::edit::internal::quoted;
 use scenarios::sites::{Route, Source, request_sources};
 use sim_core::internal::SortIndirect;
 use sim_core::model::command::{ServiceCreate, StackDeploy};
 use sim_core::model::{HostId, ServiceSpec};
 
-use crate::databases::Databases;
 use crate::findings::Setting;
 use crate::fixes::{Circumstances, Fixed, Fixer, KnownCheck};
 use crate::specs::{existing, replicas, starts_first};
@@ -107,7 +106,6 @@ pub(super) struct Drafter<'a> {
     pub(super) runs: &'a Runs<'a>,
     fixer: Fixer<'a>,
     sources: Vec<Source>,
-    databases: Databases<'a>,
 }
 
 impl<'a> Drafter<'a> {
@@ -115,9 +113,7 @@ impl<'a> Drafter<'a> {
         let deploy = &runs.prepared.deploy;
         let setup = &runs.prepared.setup;
         let sources = request_sources(&deploy.stack, &deploy.services.iter().collect::<Vec<_>>(), setup);
-        let databases =
-            Databases::of(deploy.services.iter().chain(existing(setup)), setup, &runs.prepared.unknown);
-        Drafter { runs, fixer: Fixer::new(setup), sources, databases }
+        Drafter { runs, fixer: Fixer::new(setup, &runs.prepared.profiles), sources }
     }
 
     fn deployed_service(&self, service: &str) -> Option<&'a ServiceCreate> {
@@ -132,24 +128,20 @@ impl<'a> Drafter<'a> {
         let image = &spec.task.container.image;
         let starts_slowly = !setup.images.profile(image, HostId(0)).server.listens_after.is_zero()
             || !setup.extensions().needs_of(image).start.is_empty();
-        // Any other advice would keep two tasks on the data, perhaps for longer.
-        let overlaps = starts_first(spec) && keeps_data(setup, spec);
-        if overlaps {
-            return Vec::new();
-        }
-        let is_worth_trying = |rule: &&Rule| {
-            let is_for_outage = rule.symptom == Some(Symptom::Outage);
-            let is_safe = if rule.data_risk == DataRisk::Downgrade {
-                !self.databases.may_be_migrated_by(create)
-            } else if sets(rule, ServiceOption::HealthTest) {
-                // Settings without a test are those of a check in the image.
-                spec.task.container.health.is_none() && (starts_slowly || symptom == Symptom::BadRelease)
-            } else {
-                !sets_label(rule) || self.routes(service).next().is_some()
-            };
-            is_safe && (rule.symptom == Some(symptom) || is_for_outage && symptom == Symptom::BadRelease)
+        let can_help = |rule: &&Rule| {
+            let is_for_symptom = rule.symptom == Some(symptom)
+                || rule.symptom == Some(Symptom::Outage) && symptom == Symptom::BadRelease;
+            is_for_symptom
+                && match sets(rule, ServiceOption::HealthTest) {
+                    // Settings without a test are those of a check in the image.
+                    true => {
+                        spec.task.container.health.is_none()
+                            && (starts_slowly || symptom == Symptom::BadRelease)
+                    }
+                    false => !sets_label(rule) || self.routes(service).next().is_some(),
+                }
         };
-        RULES.iter().filter(is_worth_trying).filter(|rule| self.remedy(service, &[rule]).is_some()).collect()
+        RULES.iter().filter(can_help).filter(|rule| self.remedy(service, &[rule]).is_some()).collect()
     }
 
     /// The remedy that stops each old task first. None if the service does that already.

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use sim_core::internal::obstacles::ObstacleKind;
 use sim_core::kernel::SimDuration;
 
-use crate::audit::{Audit, Risk, RiskCase};
+use crate::audit::{Audit, ProfileText, Risk, RiskCase, SingleNode};
 use crate::findings::Level;
 
 impl Audit {
@@ -28,13 +28,29 @@ impl Audit {
             "sites": self.sites.sites.iter().map(Site::to_json).collect::<Vec<_>>(),
             "left_out": self.sites.left_out,
             "load_balancer": self.load_balancer,
-            "risks": self.risks.iter().map(risk).collect::<Vec<_>>(),
+            "profiles": self.profiles.iter().map(profile).collect::<Vec<_>>(),
+            "risks": self.risks.iter().enumerate().map(|(index, one)| risk(one, self.is_on_single_node(index))).collect::<Vec<_>>(),
             "fine": self.fine,
         })
     }
+
+    /// Whether the risk with this index remains on a single node. None if that was not tried.
+    fn is_on_single_node(&self, index: usize) -> Option<bool> {
+        let risk = &self.risks[index];
+        let SingleNode::Without(gone) = self.single_node.as_ref()? else { return None };
+        (!risk.is_inherent && !risk.is_accepted).then(|| !gone.contains(&index))
+    }
 }
 
-fn risk(risk: &Risk) -> Value {
+fn profile(profile: &ProfileText) -> Value {
+    let mut object = json!({ "service": profile.service });
+    for part in &profile.parts {
+        object[part.key] = json!({ "value": part.value, "evidence": part.evidence });
+    }
+    object
+}
+
+fn risk(risk: &Risk, is_on_single_node: Option<bool>) -> Value {
     json!({
         "code": risk.code,
         "level": risk.level.name(),
@@ -43,7 +59,9 @@ fn risk(risk: &Risk) -> Value {
         "need_assumed": risk.is_need_assumed,
         "inherent": risk.is_inherent,
         "accepted": risk.is_accepted,
+        "on_single_node": is_on_single_node,
         "services": risk.services,
+        "at": risk.at.as_ref().map(|at| json!({ "file": at.file, "line": at.line })),
         "text": risk.text,
         "cause": risk.cause,
         "obstacle": risk.cases.first().and_then(|case| case.obstacle).map(ObstacleKind::name),

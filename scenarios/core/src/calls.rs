@@ -1,4 +1,5 @@
 //! Which services name which in their environment. A service that names another one is taken to call it.
+#![expect(clippy::must_use_candidate, reason = "only the crates of this workspace call these functions")]
 use sim_core::kernel::SortedMap;
 use sim_core::model::ContainerSpec;
 use sim_core::model::command::{STACK_LABEL, ServiceCreate};

@@ -1,0 +1,249 @@
+//! The profile of a service: what kind of program it is, each part with its evidence. `scenarios-core` derives it.
+use sim_core::kernel::SortedMap;
+use sim_core::model::setup::{Extensions, UserData};
+use sim_core::model::spec::Mount;
+use sim_core::model::{ServiceSpec, Setup};
+
+/// What a service is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Role {
+    /// Its tasks are meant to keep running.
+    Serves,
+    /// A job, or a program that is meant to end and is not restarted.
+    RunsOnce,
+    /// A program that exits with 0 and has a long restart delay, as a substitute for cron.
+    Periodic(Schedule),
+}
+
+/// How a service repeats its work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Schedule {
+    /// Its restart delay.
+    pub delay: sim_core::kernel::SimDuration,
+}
+
+/// What kind of program a service is.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Profile {
+    /// Whether it serves, runs once or runs periodically.
+    pub role: Trait<Role>,
+    /// What it writes.
+    pub data: Trait<Data>,
+    /// Whether two of its tasks may run at once.
+    pub concurrent: Trait<Answer>,
+    /// Whether a release can change data, so that the old version misreads it.
+    pub migrates: Trait<Answer>,
+    /// Whether only the deploying node has its image.
+    pub local_image: Trait<Answer>,
+    /// Whether only the deploying node has some paths that it mounts.
+    pub local_paths: Trait<Answer>,
+    /// What shows that it answers requests. None if nothing does.
+    pub users: Option<Clue>,
+}
+
+/// A part of a profile, with its evidence.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Trait<T> {
+    /// The conclusion.
+    pub value: T,
+    /// What it follows from.
+    pub clue: Clue,
+}
+
+/// The answer to a question about a service.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Answer {
+    /// Nothing suggests it, or something rules it out.
+    No,
+    /// A name or a setting suggests the unsafe answer, and only the author knows.
+    Unclear,
+    /// It is stated, or the settings show it.
+    Yes,
+}
+
+/// What a service writes, the most valuable last.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Data {
+    /// Nothing, or only logs.
+    None,
+    /// It could write to its configuration, and is assumed not to.
+    Configuration,
+    /// Data that may be lost.
+    Cache,
+    /// Data that may or may not have to last.
+    Unclear,
+    /// Data that must not be lost.
+    Lasting,
+}
+
+/// The evidence for a part of a profile. Names of services are full names.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Clue {
+    /// Nothing speaks against the usual answer.
+    Default,
+    /// `x-swarm-sim` says so.
+    Stated,
+    /// Its mode is that of a job.
+    Job,
+    /// Its restart condition is `none`.
+    NeverRestarted,
+    /// Its command or its image ends by itself.
+    ProgramEnds,
+    /// It publishes or exposes a port.
+    Port,
+    /// Its labels ask a proxy for a route.
+    Route,
+    /// The scenario sends it requests.
+    Requests,
+    /// This service names it, or depends on it.
+    Caller(String),
+    /// Its health check connects to it.
+    HealthCheck,
+    /// Its image is known to be a server.
+    Server,
+    /// It is a reverse proxy.
+    Proxy,
+    /// Nothing shows that it answers requests, and it has one task.
+    NoUsers,
+    /// It has several tasks, or starts new ones first.
+    RunsSeveral,
+    /// Its name, image or command has this word.
+    Word(String),
+    /// This variable or option gives its only replica an identity.
+    Identity(String),
+    /// It mounts the socket of the engine.
+    Socket,
+    /// Its image keeps data.
+    ImageKeepsData,
+    /// It can write to this mount.
+    Mount(Box<Mount>),
+    /// Its command lets it evict any key.
+    EvictsKeys,
+    /// It is a key-value store without a volume.
+    NoVolume,
+    /// A variable, an option or a secret is named after a database.
+    NamesDatabase,
+    /// It shares a network with this service, which has data.
+    NetworkOf(String),
+    /// One of its values is unknown or concealed.
+    UnknownValue,
+    /// It has the key `build`.
+    Built,
+    /// The name of its image has no registry or owner, and is not that of an official image.
+    BareImageName,
+    /// It mounts these relative or home paths, as the files write them.
+    ClientPaths(Vec<String>),
+}
+
+/// Why a change is not advised for a service.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Withheld {
+    /// What the change could do.
+    pub danger: Danger,
+    /// The evidence for that.
+    pub clue: Clue,
+    /// True if only the author can tell whether the danger is real.
+    pub is_unclear: bool,
+}
+
+/// What a change could do to a service.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Danger {
+    /// Two tasks could write to its data, or one could leave it behind or be killed while it writes.
+    Data,
+    /// Two tasks could get in each other's way.
+    SecondTask,
+    /// The old version could misread what the new one has migrated.
+    Downgrade,
+    /// A migration could run again.
+    Repetition,
+}
+
+/// What a stack file says about a service beyond its spec. None leaves a part to the evidence.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Statement {
+    /// `role` under `x-swarm-sim`.
+    pub role: Option<Role>,
+    /// `data`
+    pub data: Option<Data>,
+    /// `concurrent`
+    pub concurrent: Option<bool>,
+    /// `migrates`
+    pub migrates: Option<bool>,
+    /// `image`
+    pub local_image: Option<bool>,
+    /// `paths`
+    pub local_paths: Option<bool>,
+    /// True if it has the key `build`.
+    pub is_built: bool,
+    /// True if it has the key `expose`, or is stated to be a site.
+    pub listens: bool,
+    /// A service whose `depends_on` or `needs` names it.
+    pub dependent: Option<String>,
+    /// The source as it is written and the target of each mount of a relative or home path.
+    pub client_paths: Vec<(String, String)>,
+}
+
+/// The statements of all stack files that a set-up deploys, by the full names of their services.
+#[derive(Clone, Debug, Default)]
+pub struct Statements(pub SortedMap<String, Statement>);
+
+impl Statements {
+    /// Adds these to the statements in the extensions of a set-up.
+    pub fn store_in(&self, extensions: &mut Extensions) {
+        let mut all = extensions.stated_profiles.get::<Self>().cloned().unwrap_or_default();
+        all.0.extend(self.0.clone());
+        extensions.stated_profiles = UserData::new(all);
+    }
+}
+
+impl Statement {
+    /// The statement about a service. None if it does not come from a stack file.
+    #[must_use]
+    pub fn of<'a>(spec: &ServiceSpec, setup: &'a Setup) -> Option<&'a Self> {
+        Statement::about(&spec.annotations.name, setup)
+    }
+
+    /// Like [`Self::of`], by the full name of the service.
+    #[must_use]
+    pub fn about<'a>(service: &str, setup: &'a Setup) -> Option<&'a Self> {
+        setup.extensions().stated_profiles.get::<Statements>()?.0.get(service)
+    }
+}
+
+impl<T> Trait<T> {
+    /// A conclusion with its evidence.
+    pub fn new(value: T, clue: Clue) -> Self {
+        Trait { value, clue }
+    }
+}
+
+impl Trait<Answer> {
+    /// The answer that `x-swarm-sim` gives.
+    #[must_use]
+    pub fn stated(holds: bool) -> Self {
+        Trait::new(if holds { Answer::Yes } else { Answer::No }, Clue::Stated)
+    }
+}
+
+impl Data {
+    /// True if advice must keep a second task away from it, and must not move its task.
+    #[must_use]
+    pub fn is_protected(self) -> bool {
+        self >= Data::Cache
+    }
+
+    /// True if its loss is harm.
+    #[must_use]
+    pub fn matters(self) -> bool {
+        self >= Data::Unclear
+    }
+}
+
+impl Profile {
+    /// True if its name, image or command says that it is a migration.
+    #[must_use]
+    pub fn is_migration(&self) -> bool {
+        self.migrates.value == Answer::Yes && self.migrates.clue != Clue::Stated
+    }
+}

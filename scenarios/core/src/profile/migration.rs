@@ -1,0 +1,68 @@
+//! Whether a release of a service can change data, so that the old version misreads it.
+use reports::internal::{Answer, Clue, Data, Statement, Trait};
+use sim_core::model::{ServiceSpec, Setup};
+
+use super::names::{MIGRATION_WORDS, has_word, is_proxy, word_of_program};
+use crate::docker::internal::unknown::may_have_placeholder;
+
+/// How the digest of a value begins in a dump.
+pub const DIGEST_START: &str = "(digest-";
+/// How a value begins that a generated scenario leaves out.
+const HIDDEN_START: &str = "(hidden";
+/// Words in the name of a variable or secret, or in a URL, that point to a database.
+const DATABASE_WORDS: [&str; 14] = [
+    "db",
+    "database",
+    "datasource",
+    "dsn",
+    "jdbc",
+    "sql",
+    "mysql",
+    "mariadb",
+    "postgres",
+    "postgresql",
+    "pghost",
+    "mongo",
+    "mongodb",
+    "connectionstrings",
+];
+
+/// `store` is another service with data on one of its networks.
+pub(super) fn of(
+    specs: &[&ServiceSpec],
+    data: &Trait<Data>,
+    store: Option<String>,
+    setup: &Setup,
+) -> Trait<Answer> {
+    let has_setting =
+        |is_wanted: fn(&str) -> bool| specs.iter().flat_map(|spec| settings(spec)).any(is_wanted);
+    if let Some(stated) = Statement::of(specs[0], setup).and_then(|stated| stated.migrates) {
+        Trait::stated(stated)
+    } else if specs.iter().all(|spec| is_proxy(spec, setup)) {
+        Trait::new(Answer::No, Clue::Proxy)
+    } else if let Some(word) = specs.iter().find_map(|spec| word_of_program(spec, &MIGRATION_WORDS)) {
+        Trait::new(Answer::Yes, Clue::Word(word.to_owned()))
+    } else if data.value.is_protected() {
+        Trait::new(
+            Answer::Unclear,
+            if matches!(data.clue, Clue::Mount(_)) { data.clue.clone() } else { Clue::ImageKeepsData },
+        )
+    } else if has_setting(|text| has_word(text, &DATABASE_WORDS)) {
+        Trait::new(Answer::Unclear, Clue::NamesDatabase)
+    } else if let Some(store) = store {
+        Trait::new(Answer::Unclear, Clue::NetworkOf(store))
+    } else if has_setting(|text| {
+        may_have_placeholder(text) || text.contains(DIGEST_START) || text.contains(HIDDEN_START)
+    }) {
+        Trait::new(Answer::Unclear, Clue::UnknownValue)
+    } else {
+        Trait::new(Answer::No, Clue::Default)
+    }
+}
+
+/// The variables of a service, its command, and the names of its secrets and configs.
+fn settings(spec: &ServiceSpec) -> impl Iterator<Item = &str> {
+    let container = &spec.task.container;
+    let files = container.secrets.iter().chain(&container.configs).map(|file| &file.name);
+    container.env.iter().chain(files).chain(&container.command).chain(&container.args).map(String::as_str)
+}
