@@ -42,7 +42,7 @@ use crate::{files, output, ties};
 type ReadFile = Arc<dyn Fn(&str) -> Result<Vec<u8>, FileError> + Send + Sync>;
 
 const ASSUMED_NODES: &str = "The nodes are assumed: state yours with --managers and --workers. \
-                             `swarm-sim audit` says what vanishes on a single node.";
+                             `swarm-sim audit` says what a single node changes.";
 
 /// An unparsed scenario.
 #[derive(Clone)]

@@ -50,6 +50,7 @@ mod open;
 mod plan;
 mod plan_inputs;
 mod plan_verdicts;
+mod profiles;
 mod public_reports;
 mod recoveries;
 mod released;

@@ -50,6 +50,8 @@ pub struct AnswerInput {
     pub failed_claims: Vec<Claim>,
     /// For the year of a stack or a dump, what its figures rest on, in sentences. They replace its description.
     pub assumptions: Vec<String>,
+    /// For such a year, the mistakes that may cost more than its figures show, in sentences.
+    pub uncounted: Vec<String>,
 }
 
 /// Everything that reports say about the harm in a run.

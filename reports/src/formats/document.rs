@@ -195,6 +195,13 @@ pub struct Entry {
     pub alert: Option<Alert>,
 }
 
+impl Entry {
+    /// `The rule never matches. [stack.yml:9]`
+    fn text_with_place(&self) -> String {
+        self.place.as_ref().map_or_else(|| self.text.clone(), |place| format!("{} [{place}]", self.text))
+    }
+}
+
 /// What code scanning needs to follow an entry from commit to commit.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Alert {

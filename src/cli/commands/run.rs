@@ -5,7 +5,9 @@ mod tables;
 mod without;
 
 use std::path::PathBuf;
+use std::sync::Arc;
 
+use plans::internal::Year;
 use reports::internal::{
     AnswerInput, ReportStyle, RunAnswer, SiteFixes, VerdictNotes, json_of_answer, report_beginning,
     report_end,
@@ -149,7 +151,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
             assumptions,
             site_fixes,
             is_first_deployment: source.is_first_deployment(),
-            year_assumptions: source.year.as_ref().map(|year| year.assumptions()).unwrap_or_default(),
+            year: source.year.clone(),
         },
         files,
     )?;
@@ -247,8 +249,8 @@ struct RunExtras {
     explained_task: Option<String>,
     /// What was assumed about a stack or a dump. Empty without `--report`.
     assumptions: Vec<String>,
-    /// What the year of a stack or a dump rests on, and what helps its sites.
-    year_assumptions: Vec<String>,
+    /// What has written the year of a stack or a dump, and what helps its sites.
+    year: Option<Arc<Year>>,
     site_fixes: SiteFixes,
     is_first_deployment: bool,
 }
@@ -272,8 +274,9 @@ fn publish(
         raft: raft.as_ref(),
         ..finished_run(info, outcome, &expectations)
     };
-    let input =
-        AnswerInput { assumptions: extras.year_assumptions.clone(), ..answer_input(scenario, outcome) };
+    let (assumptions, uncounted) =
+        extras.year.as_ref().map(|year| (year.basis(), year.uncounted())).unwrap_or_default();
+    let input = AnswerInput { assumptions, uncounted, ..answer_input(scenario, outcome) };
     let answer = progress::during("finding the answer", || RunAnswer::new(&run, input));
     let answer = answer.with_remedies(remedies).with_site_fixes(extras.site_fixes.clone());
     let json = || {

@@ -3,6 +3,7 @@ mod advice;
 mod files;
 mod obstacles;
 mod stack;
+mod withheld;
 
 use std::collections::BTreeMap;
 use std::fs;

@@ -1,5 +1,6 @@
 //! Chooses the fixes of a finding: first what removes its cause, then what could not be tried, then what only softens it.
 use sim_core::internal::SortIndirect;
+use sim_core::internal::obstacles::ObstacleKind;
 use sim_core::model::ObjectId;
 use sim_core::model::setup::Origin;
 
@@ -7,8 +8,9 @@ use super::RunAnswer;
 use super::findings::{Finding, RootCause};
 use crate::analysis::blame::{AffectedRequests, Measure};
 use crate::analysis::fix::{ClientFix, EditKind, FixAction, FixStep, ProxyFix, ServiceFix, Trend};
+use crate::analysis::incidents::Reason;
 use crate::analysis::losses::{Remedy, TestedAdvice, WithheldAdvice};
-use crate::analysis::repairs::{RepairEffect, RepairSubject, RepairVerdict};
+use crate::analysis::repairs::{RepairEffect, RepairVerdict};
 use crate::analysis::request_reasons::{ReasonShare, RequestReasonKind};
 
 /// What is known about the changes against a finding.
@@ -161,9 +163,14 @@ impl<'a> RunAnswer<'a> {
             fixes.extend(is_too_early.then_some(Fix::ForCommand("repair-removed-network")));
         }
         if fixes.is_empty() {
-            let updates =
-                finding.subjects.iter().filter(|(_, subject)| matches!(subject, RepairSubject::Update(_)));
-            let mut withheld = updates.filter_map(|(service, _)| WithheldAdvice::of(service, self.remedies));
+            let mut withheld = finding.reasons.iter().filter_map(|reason| match reason {
+                Reason::Obstacle { service, part, .. }
+                    if part.obstacle.kind() == ObstacleKind::OldTaskStopping =>
+                {
+                    WithheldAdvice::of(service, self.remedies)
+                }
+                _ => None,
+            });
             fixes.extend(withheld.next().map(Fix::Withheld));
         }
         fixes

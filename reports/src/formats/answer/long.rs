@@ -20,7 +20,7 @@ pub(super) fn parts(words: &AnswerWords<'_>, form: &ShortForm, room: Room) -> Ve
     let meter = SiteMeter::new(words.recording, answer.run.view);
     let sites = by_availability(&meter);
     let mut parts = vec![Part::Line(Tone::Heading, availability_lead(words))];
-    parts.extend(words.on_single_node().map(Part::plain));
+    parts.extend(words.limits_of_year().into_iter().map(|(tone, sentence)| Part::Line(tone, sentence)));
     parts.push(Part::Gap);
     if let Some((worst, others)) = sites.split_first() {
         parts.extend(site(words, worst, room));

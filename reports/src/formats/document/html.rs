@@ -66,7 +66,7 @@ fn numbered((number, entry): (usize, &Entry)) -> String {
          {paragraphs}<div class=\"more\">\n{folds}</div></div></li>\n",
         entry.level.name(),
         escape(&entry.label),
-        escape(&entry.text),
+        escape(&entry.text_with_place()),
     )
 }
 

@@ -102,7 +102,7 @@ fn ranking(header: &[&str], entries: &[Entry]) -> String {
     let mut rows = Vec::new();
     let mut folds = String::new();
     for (number, entry) in (1..).zip(entries) {
-        let mut cells = vec![entry.text.clone()];
+        let mut cells = vec![entry.text_with_place()];
         for block in &entry.body {
             if let Block::Paragraph(_, text) = block {
                 cells.push(text.clone());

@@ -106,7 +106,7 @@ impl Writer {
 
     fn numbered_entry(&mut self, number: usize, entry: &Entry) {
         let margin = format!("{number:>2} {:<width$}", entry.label, width = MARGIN - 3);
-        self.hanging(entry, &margin, &self.wrap(&entry.text, MARGIN), MARGIN);
+        self.hanging(entry, &margin, &self.wrap(&entry.text_with_place(), MARGIN), MARGIN);
     }
 
     /// An entry whose first line follows its margin. All the rest is indented.

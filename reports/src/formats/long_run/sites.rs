@@ -35,7 +35,9 @@ pub(super) fn figures_and_section(
         let details = if index < limit { explanation(words, impact, style) } else { Vec::new() };
         parts.push(Part::Statement { claim: (Tone::Heading, words.site_headline(impact)), details });
     }
-    parts.extend(words.on_single_node().into_iter().flat_map(|sentence| [Part::Gap, Part::plain(sentence)]));
+    let limits = words.limits_of_year();
+    parts.extend((!limits.is_empty()).then_some(Part::Gap));
+    parts.extend(limits.into_iter().map(|(tone, sentence)| Part::Line(tone, sentence)));
     let figures = impacts.iter().find_map(|impact| figures(words, impact)).unwrap_or_default();
     (figures, Some(Section::titled(Topic::Services, say!(locale, "site-section"), parts)))
 }

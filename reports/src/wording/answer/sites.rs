@@ -5,11 +5,11 @@ use sim_core::model::{DataState, FailureCause};
 use super::AnswerWords;
 use crate::analysis::sites::availability::{SiteCost, SiteImpact, SiteObstacle};
 use crate::analysis::sites::fixes::SiteFix;
-use crate::say;
 use crate::wording::locale::Locale;
 use crate::wording::obstacles::obstacle_label;
 use crate::wording::text::Tone;
 use crate::wording::words::cause_name;
+use crate::{on_one_line, say};
 
 impl AnswerWords<'_> {
     /// `99.9 % of requests`. None if the site was not measured.
@@ -69,10 +69,14 @@ impl AnswerWords<'_> {
         Some(fix_sentence(fix, impact, self.locale))
     }
 
-    /// The availability on a single node, if the nodes of the run are assumed.
-    pub(crate) fn on_single_node(&self) -> Option<String> {
-        let share = self.answer.site_fixes.on_single_node?.percent_text();
-        Some(say!(self.locale, "site-on-single-node", share))
+    /// What limits the figures of a year: mistakes that they do not count, and the assumed number of nodes.
+    pub(crate) fn limits_of_year(&self) -> Vec<(Tone, String)> {
+        let uncounted =
+            self.answer.input.uncounted.iter().map(|sentence| (Tone::Fault, on_one_line(sentence)));
+        let on_single_node = self.answer.site_fixes.on_single_node.map(|availability| {
+            (Tone::Plain, say!(self.locale, "site-on-single-node", share = availability.percent_text()))
+        });
+        uncounted.chain(on_single_node).collect()
     }
 
     /// A sentence for each service of a site whose data is damaged.

@@ -9,14 +9,14 @@ use sim_core::kernel::Stream;
 pub struct Stack(pub Value);
 
 /// Draws from a few choices.
-struct Dice(Stream);
+pub struct Dice(pub Stream);
 
 impl Dice {
-    fn pick<T: Clone>(&mut self, choices: &[T]) -> T {
+    pub fn pick<T: Clone>(&mut self, choices: &[T]) -> T {
         choices[self.0.below(choices.len() as u64) as usize].clone()
     }
 
-    fn one_in(&mut self, count: u64) -> bool {
+    pub fn one_in(&mut self, count: u64) -> bool {
         self.0.below(count) == 0
     }
 }

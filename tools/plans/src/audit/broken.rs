@@ -176,7 +176,9 @@ fn routes_without_requests(model: &Model) -> SortedSet<String> {
     for (service, host_names) in &model.routes {
         // One host name stands for all of a route.
         let is_requested = host_names.iter().any(|name| requested.contains(&(service.clone(), name.clone())));
-        if model.is_judged(service) && !is_requested && !model.is_large {
+        let has_row =
+            model.unreachable.iter().any(|problem| problem.finding.service.as_ref() == Some(service));
+        if model.is_judged(service) && !is_requested && !has_row && !model.is_large {
             routes.insert(format!("{} of {}", host_names[0], model.names().of(service)));
         }
     }

@@ -54,7 +54,11 @@ impl Model {
             ["", input.stack.as_deref().unwrap_or_default()].map(|stack| settings.findings(stack));
         for (full, mut finding) in with_full_names.into_iter().zip(with_short_names) {
             finding.service.clone_from(&full.service);
-            finding.at = self.input.sources.iter().find_map(|source| source.locate(&full.keys));
+            finding.at = self
+                .input
+                .sources
+                .iter()
+                .find_map(|source| source.locate(full.service.as_ref()?, &full.keys));
             if finding.level == Level::Problem || self.confirms_warning(&finding, services) {
                 self.unreachable.push(SettingsProblem { finding, text_with_full_names: full.finding.text });
             } else if finding.level == Level::Warning && ROW_CODES.contains(&finding.code) {

@@ -23,10 +23,9 @@ pub(super) fn risks(model: &Model) -> (Vec<Risk>, usize) {
         let findings: Vec<&ReportedFinding> = problems.iter().map(|problem| &problem.finding).collect();
         let first = findings[0];
         let service = first.service.as_deref().unwrap_or_default();
-        let mut cause = Vec::new();
-        if code == separate_stores::KIND.code {
-            cause.push("The settings show it; no fault is needed.".to_owned());
-        } else if let Some(placer) = &model.input.placer {
+        let (remedy, reasons) = first.reasons.split_last().expect("each of these kinds ends with its remedy");
+        let mut cause = reasons.to_vec();
+        if let Some(placer) = model.input.placer.as_ref().filter(|_| code != separate_stores::KIND.code) {
             let trial: &DeployingNodeTrial = trial.get_or_init(|| placer.try_on_deploying_node());
             cause.extend(trial.sentence(service, model.names().of(service)));
         }
@@ -39,7 +38,7 @@ pub(super) fn risks(model: &Model) -> (Vec<Risk>, usize) {
             level: Level::Warning,
             is_of_data: code == separate_stores::KIND.code,
             at: first.at.clone(),
-            why_no_fix: format!("Not tried: {}", first.reasons.join(" ")),
+            why_no_fix: format!("Not tried: {remedy}"),
             ..problem_without_fix(scenario, model, code, first.text.clone(), cause.join(" "), cases)
         });
     }

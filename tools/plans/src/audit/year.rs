@@ -24,6 +24,8 @@ use crate::words::Names;
 const TIME_FOR_FIX: u64 = 600;
 /// The most sites that get requests. The others are measured by time.
 const REQUESTED_MAX: usize = 20;
+/// The most sentences about what is not counted.
+const UNCOUNTED_MAX: usize = 3;
 
 /// How often each host fails and for how long, and what the sites must achieve despite that.
 #[derive(Clone, Copy, Debug)]
@@ -235,9 +237,34 @@ impl Year {
         entry
     }
 
-    /// What the figures rest on, in sentences.
+    /// A sentence for each mistake in the settings that may cost more than the figures show.
+    #[must_use]
+    pub fn uncounted(&self) -> Vec<String> {
+        let (model, broken) = (&self.model, self.broken());
+        let is_counted = |problem: &&SettingsProblem| {
+            model.broken_sites.iter().any(|site| site.confirms(&problem.finding))
+                || broken.iter().any(|name| problem.finding.service.as_ref() == Some(name))
+        };
+        let problems = model.unreachable.iter().filter(|problem| !is_counted(problem)).chain(&model.warnings);
+        let mut sentences: Vec<String> = problems
+            .map(|problem| model.input.unknown.show(&format!("Not counted: {}.", problem.finding.claim)))
+            .collect();
+        if sentences.len() > UNCOUNTED_MAX {
+            let more = sentences.split_off(UNCOUNTED_MAX - 1).len();
+            sentences.push(format!("Not counted: {more} more findings of `swarm-sim audit`."));
+        }
+        sentences
+    }
+
+    /// What the figures leave out and what they rest on, in sentences.
     #[must_use]
     pub fn assumptions(&self) -> Vec<String> {
+        [self.uncounted(), self.basis()].concat()
+    }
+
+    /// What the figures rest on, in sentences.
+    #[must_use]
+    pub fn basis(&self) -> Vec<String> {
         let model = &self.model;
         let unmeasured = self.unmeasured();
         let broken = self.broken();
@@ -256,18 +283,6 @@ impl Year {
                 .map(|assumption| assumption.text.clone()),
         );
         sentences.extend(model.site_model.load_balancer_sentence());
-        let is_requested = |problem: &&SettingsProblem| {
-            model.broken_sites.iter().any(|site| site.confirms(&problem.finding))
-        };
-        let unrequested = model.unreachable.iter().filter(|problem| {
-            !is_requested(problem)
-                && !broken.iter().any(|name| problem.finding.service.as_ref() == Some(name))
-        });
-        sentences.extend(
-            unrequested
-                .chain(&model.warnings)
-                .map(|problem| format!("Not counted: {}.", problem.finding.claim)),
-        );
         sentences.push("Pull and start times are assumed.".to_owned());
         sentences.extend(
             Names(None)

@@ -272,7 +272,11 @@ impl<'a> Layout<'a> {
             .at_keys(keys)
             .at_level(level)
             .because([plain(&remedy)]);
-        if !belongs(&service.spec.annotations.labels, self.stack) || self.is_orphan(service) {
+        let is_in_files = match self.stack {
+            "" => self.sources.iter().any(|source| source.has(&service.spec)),
+            stack => belongs(&service.spec.annotations.labels, stack) && !self.is_orphan(service),
+        };
+        if !is_in_files {
             finding.keys.clear();
         }
         finding

@@ -41,13 +41,11 @@ impl StackSource {
         }
     }
 
-    /// The line of a key path that has the full name of a service after `services`. None if that is not a service of this stack.
-    pub(crate) fn locate(&self, keys: &[String]) -> Option<Location> {
-        let service = keys.get(1).filter(|name| {
-            self.deploy.services.iter().any(|create| create.spec.annotations.name == **name)
-        })?;
+    /// The line of a key path within a service, however the path names that. None if it is not a service of this stack.
+    pub(crate) fn locate(&self, service: &str, keys: &[String]) -> Option<Location> {
+        self.deploy.services.iter().find(|create| create.spec.annotations.name == service)?;
         let mut keys = keys.to_vec();
-        keys[1] = key(&self.deploy.stack, service).to_owned();
+        key(&self.deploy.stack, service).clone_into(keys.get_mut(1)?);
         self.stack.location(&keys)
     }
 

@@ -76,13 +76,10 @@ pub(super) fn on_single_node(
             .any(|other| other.code == finding.code || is_of_data(other) && is_of_data(finding))
     };
     let label = |finding: &ReportedFinding| match &finding.service {
-        Some(service) => format!("{} of {}", finding.code, plain(service)),
+        Some(service) => format!("{} ({})", finding.code, plain(service)),
         None => finding.code.to_owned(),
     };
     let subjects = distinct(open.into_iter().filter(|finding| !remains(finding)).map(label));
-    let text = format!(
-        "Gone on a single node: {}. State your nodes with --managers and --workers.",
-        list(&subjects)
-    );
+    let text = format!("Only with several nodes: {}.", list(&subjects));
     (!subjects.is_empty()).then_some(Assumption { code: SINGLE_NODE, subjects, text })
 }

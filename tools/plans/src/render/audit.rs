@@ -8,6 +8,7 @@ use sim_core::internal::SortIndirect;
 use sim_core::kernel::SortedSet;
 
 use crate::audit::{Audit, Inherent, Risk, SingleNode};
+use crate::findings::kinds::{image_of_client, path_of_client};
 use crate::findings::{Level, risks};
 use crate::words::{Names, full_list, grouped, plain};
 use reports::document::terminal;
@@ -17,6 +18,8 @@ use reports::document::{Block, Document, Entry, Language, Span};
 const SCREEN_LINES: usize = 30;
 /// The most commands or cases of one row in a comment.
 const LINES_MAX: usize = 50;
+
+const PROFILES: &str = "Profiles";
 
 /// What a document is made for.
 #[derive(Clone, Copy)]
@@ -80,12 +83,21 @@ pub(super) fn document(audit: &Audit, medium: Medium<'_>) -> Document {
     }
     blocks.extend(single_node(audit).map(Block::plain));
     if !audit.fine.is_empty() && remarks != Remarks::None {
-        blocks.push(Block::Paragraph(Tone::Good, format!("Fine: {}.", audit.fine.join("; "))));
+        let is_of_client =
+            |risk: &Risk| [image_of_client::KIND.code, path_of_client::KIND.code].contains(&risk.code);
+        let condition = if audit.risks.iter().any(is_of_client) {
+            ", if all nodes have the images and paths"
+        } else {
+            ""
+        };
+        blocks.push(Block::Paragraph(Tone::Good, format!("Fine{condition}: {}.", audit.fine.join("; "))));
     }
     blocks.extend(inherent(audit).filter(|_| remarks != Remarks::None).map(Block::plain));
     blocks.extend(accepted(audit).map(Block::plain));
     if matches!(medium, Medium::Terminal | Medium::Page { .. }) {
-        blocks.push(profiles(audit));
+        let title =
+            matches!(medium, Medium::Terminal).then(|| Block::Paragraph(Tone::Heading, PROFILES.to_owned()));
+        blocks.extend([Block::Gap].into_iter().chain(title).chain([profiles(audit), Block::Gap]));
     }
     blocks.extend((!footnote.is_empty()).then_some(Block::Footnote(footnote)));
     Document { name: "audit".to_owned(), blocks }
@@ -107,14 +119,14 @@ fn sites(audit: &Audit, medium: Medium<'_>) -> Vec<String> {
 fn single_node(audit: &Audit) -> Option<String> {
     let result = match audit.single_node.as_ref()? {
         SingleNode::TooSmall => "The stack needs several nodes".to_owned(),
-        SingleNode::Without(gone) if gone.is_empty() => "No row vanishes on a single node".to_owned(),
+        SingleNode::Without(gone) if gone.is_empty() => "The same holds on a single node".to_owned(),
         SingleNode::Without(gone) if gone.len() == actionable_count(audit) && gone.len() > 1 => {
-            "All rows vanish on a single node".to_owned()
+            "No row applies to a single node".to_owned()
         }
         SingleNode::Without(gone) => {
             let numbers: Vec<String> = gone.iter().map(|index| (index + 1).to_string()).collect();
-            let (rows, vanish) = if gone.len() == 1 { ("Row", "vanishes") } else { ("Rows", "vanish") };
-            format!("{rows} {} {vanish} on a single node", full_list(&numbers))
+            let (rows, verb) = if gone.len() == 1 { ("Row", "does") } else { ("Rows", "do") };
+            format!("{rows} {} {verb} not apply to a single node", full_list(&numbers))
         }
     };
     Some(format!("{result}. State your nodes with --managers and --workers."))
@@ -135,7 +147,7 @@ fn profiles(audit: &Audit) -> Block {
         let service = plain(Names(audit.stack.as_deref()).of(&profile.service));
         lines.push(vec![Span::Words(format!("{service}: {}", parts.join("; ")))]);
     }
-    Block::Fold("Profiles".to_owned(), vec![Block::List(lines)])
+    Block::Fold(PROFILES.to_owned(), vec![Block::List(lines)])
 }
 
 /// The number of risks that the owner can act on. They come first.

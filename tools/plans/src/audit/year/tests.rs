@@ -1,9 +1,10 @@
-//! The availability of generated stacks: against theory, against the downtime of their services, and with each fix of their audit.
+//! The availability of generated stacks: against theory, against the downtime of their services, against their audit, and with each
+//! of its fixes.
 //!
 //! `STACKS=200` chooses the number of stacks.
 use std::ops::Range;
 
-use reports::internal::{Leadership, SiteMeter};
+use reports::internal::{Leadership, SiteImpact, SiteMeter};
 use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
 use scenarios::{Scenario, ScenarioOptions};
 use sim_core::kernel::{SimTime, Stream};
@@ -13,6 +14,7 @@ use stacks::{Client, StackFile};
 
 use super::*;
 use crate::audit::{AuditedStack, audit_of};
+use crate::findings::Level;
 use crate::trial::in_parallel;
 
 const HOUR: u64 = 3_600;
@@ -220,4 +222,71 @@ fn a_site_is_no_more_available_than_its_needs_and_no_fix_lowers_it() {
     println!("{} fixes of {} stacks", fixes.iter().sum::<usize>(), fixes.len());
     assert!(fixes.iter().any(|count| *count > 0));
     assert!(wrong.concat().is_empty(), "{}", wrong.concat().join("\n"));
+}
+
+/// A stack that follows all advice, except in up to two settings.
+fn careful_stack(seed: u64) -> Value {
+    let mut stream = Stream::named(seed, "careful");
+    let update = json!({ "order": "start-first", "failure_action": "rollback" });
+    let check = json!({ "test": ["CMD", "curl", "-f", "localhost"], "interval": "5s" });
+    let program = json!({ "image": "shop/app:1", "healthcheck": check, "deploy": { "replicas": 2, "update_config": update } });
+    let mut services = json!({ "web": program, "api": program });
+    services["web"]["ports"] = json!(["80:80"]);
+    services["web"]["environment"] = json!({ "API_URL": "http://api", "CACHE_HOST": "cache" });
+    services["cache"] = json!({ "image": "redis:7", "deploy": { "placement": { "constraints": ["node.hostname == worker-1"] } } });
+    if stream.below(2) == 0 {
+        services.as_object_mut().expect("it is a table").remove("cache");
+    }
+    let host_port = json!([{ "target": 80, "published": 80, "mode": "host" }]);
+    let lapses = [
+        ("restart_policy", json!({ "max_attempts": 1 + stream.below(40) })),
+        (
+            "restart_policy",
+            json!({ "max_attempts": 1 + stream.below(5), "window": format!("{}s", 60 << stream.below(20)) }),
+        ),
+        ("restart_policy", json!({ "condition": "none" })),
+        ("restart_policy", json!({ "condition": "on-failure" })),
+        ("restart_policy", json!({ "delay": format!("{}s", 10 << stream.below(14)) })),
+        ("replicas", json!(1)),
+        ("replicas", json!(3)),
+        ("placement", json!({ "constraints": ["node.role == manager"] })),
+        ("placement", json!({ "max_replicas_per_node": 1 })),
+        ("placement", json!({ "constraints": ["node.hostname == worker-2"] })),
+        ("volumes", json!(["files:/srv"])),
+        ("volumes", json!(["files:/var/log/app"])),
+        ("volumes", json!(["/srv/app.conf:/etc/app.conf"])),
+        ("volumes", json!(["/srv/files:/srv"])),
+        ("ports", host_port),
+    ];
+    for _ in 0..1 + stream.below(2) {
+        let (key, value) = lapses[stream.below(lapses.len() as u64) as usize].clone();
+        match (key, ["web", "api"][stream.below(2) as usize]) {
+            ("ports", _) => services["web"][key] = value,
+            ("volumes", name) => services[name][key] = value,
+            (_, name) => services[name]["deploy"][key] = value,
+        }
+    }
+    json!({ "services": services, "volumes": { "files": {} } })
+}
+
+#[test]
+fn no_stack_passes_its_audit_without_a_warning_while_its_year_is_below_99_percent() {
+    let results = in_parallel(seeds(), &|| (), |seed| {
+        let stack = careful_stack(seed);
+        let year = year(&stack, 30 * 24);
+        if audit_of(&year.model, &year.options, &|| ()).level() > Some(Level::Note) {
+            return None;
+        }
+        let outcome = run(&year, &options(seed, 365 * 24));
+        let impacts = SiteMeter::new(&outcome.recording, outcome.simulation.view()).impacts();
+        let least =
+            impacts.iter().filter_map(SiteImpact::availability).min().expect("it has a site").to_f64();
+        Some((least, format!("seed {seed}: {least}: {stack}")))
+    });
+    let passed: Vec<&(f64, String)> = results.iter().flatten().collect();
+    let least = passed.iter().map(|(least, _)| *least).min_by(f64::total_cmp);
+    println!("{} of {} stacks pass; the least available has {least:?}", passed.len(), results.len());
+    let wrong: Vec<&str> =
+        passed.iter().filter(|(least, _)| *least < 0.99).map(|(_, case)| case.as_str()).collect();
+    assert!(!passed.is_empty() && wrong.is_empty(), "{}", wrong.join("\n"));
 }

@@ -29,7 +29,12 @@ fn find(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
     let (_, target) = Statement::of(service.after, setup)?.client_paths.first()?;
     let sources = plain(&list(&sources));
     let text = format!("{} mounts {sources}, which only the deploying node is known to have.", service.name);
-    let reason = "A node without the path rejects the task. Use a config, or pin the service. If all nodes have the path, write \
+    let remedy = "Use a config, or pin the service. If all nodes have the path, write \
                   `x-swarm-sim: {paths: everywhere}` in the service.";
-    Some(service.finding(&KIND, text, &[reason]).at_keys(&["volumes", target]).caused_by(sources))
+    Some(
+        service
+            .finding(&KIND, text, &["A node without the path rejects the task.", remedy])
+            .at_keys(&["volumes", target])
+            .caused_by(sources),
+    )
 }

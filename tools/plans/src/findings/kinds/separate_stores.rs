@@ -91,7 +91,9 @@ fn describe(service: &ConfiguredService<'_>, tasks: u64, caller: &str) -> Report
         format!("{} is {tasks} separate stores behind one name", service.name),
         &format!(": each connection from {caller} can reach other data."),
     );
-    let reason = "No variable or option joins its tasks. Find the task with the data that you need, and keep one pinned replica there. If \
+    let remedy = "Find the task with the data that you need, and keep one pinned replica there. If \
                   they do form a cluster, write `x-swarm-sim: {concurrent: true}` in the service.";
-    service.finding(&KIND, text, &[reason]).at_keys(&["deploy", if is_global { "mode" } else { "replicas" }])
+    service
+        .finding(&KIND, text, &["No variable or option joins its tasks.", remedy])
+        .at_keys(&["deploy", if is_global { "mode" } else { "replicas" }])
 }

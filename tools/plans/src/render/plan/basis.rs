@@ -6,7 +6,6 @@ use crate::findings::{Level, ReportedFinding, Topic};
 use crate::inputs::shared_folders;
 use crate::inputs::shown::listing;
 use crate::inputs::stated::IGNORED_KEY;
-use crate::plan::further_trials::SINGLE_NODE;
 use crate::plan::{PlanReport, merged};
 use crate::words::{Names, distinct, list, plain};
 
@@ -74,7 +73,6 @@ fn sentence_about_unknown(assumption: &Assumption, has_before: bool) -> Option<S
         | "uncompared-values"
         | "uncompared-files"
         | "deleted-file"
-        | SINGLE_NODE
         | IGNORED_KEY
         | shared_folders::CODE => Some(assumption.text.clone()),
         _ => None,

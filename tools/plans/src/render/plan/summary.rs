@@ -4,6 +4,7 @@ use reports::{counted, plural};
 use super::{Detail, findings, standing};
 use crate::findings::{Level, ReportedFinding, Topic, kinds};
 use crate::inputs::stated::HOW_TO_STATE;
+use crate::plan::further_trials::SINGLE_NODE;
 use crate::plan::{PlanReport, is_calm};
 use crate::trial::{Action, End, Ending, ServicePlan};
 use crate::words::{full_list, list, plain, shortened, span, spans};
@@ -141,12 +142,15 @@ impl PlanReport {
                 && (finding.is_new || finding.level != Level::Note)
                 && !finding.is_accepted
         };
-        let node_hint = self.findings.iter().any(is_marked).then(|| match self.knows_nodes {
+        let single_node = self.assumptions.iter().find(|assumption| assumption.code == SINGLE_NODE);
+        let single_node = single_node.map(|assumption| format!("{} ", assumption.text));
+        let is_hinted = single_node.is_some() || self.findings.iter().any(is_marked);
+        let node_hint = is_hinted.then(|| match self.knows_nodes {
             true => {
                 "The sizes or labels of the nodes are assumed. State yours under `x-swarm-sim` in the file."
                     .to_owned()
             }
-            false => format!("The nodes are assumed. {HOW_TO_STATE}"),
+            false => format!("{}The nodes are assumed. {HOW_TO_STATE}", single_node.unwrap_or_default()),
         });
         [summary, standing::broken(self), standing::line(self), bad_release, accepted, node_hint]
             .into_iter()

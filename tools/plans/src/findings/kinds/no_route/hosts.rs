@@ -32,7 +32,8 @@ impl RouteCheck<'_> {
             format!("The rule of the router {} of {} never matches", route.name, self.name),
             &format!(": {why}."),
         );
-        let failing = Failing::at_proxy(&[ProxyProblem::NoRoute]).on([route]);
+        // Whatever else the proxy does with such a request, this route does not get it.
+        let failing = Failing::at_proxy(&[ProxyProblem::NoRoute, ProxyProblem::NotSimulated]).on([route]);
         Some(self.finding(Level::Problem, "host", &route.label, (text, remedy))?.fails(failing))
     }
 }
