@@ -48,10 +48,15 @@ pub(crate) fn about(command: &Command) -> String {
 fn questions() -> String {
     let literal = STYLES.get_literal();
     let width = QUESTIONS.iter().map(|(question, _)| question.len()).max().unwrap_or_default();
+    let short = |line: &'static str| line.trim_start_matches(PROGRAM).trim_start();
+    let fits = QUESTIONS.iter().all(|(_, line)| 2 + width + 2 + short(line).len() <= output::width());
     let mut text = String::new();
     for (question, line) in QUESTIONS {
-        let line = line.trim_start_matches(PROGRAM).trim_start();
-        let _ = writeln!(text, "  {question:width$}  {literal}{line}{literal:#}");
+        let line = short(line);
+        let _ = match fits {
+            true => writeln!(text, "  {question:width$}  {literal}{line}{literal:#}"),
+            false => writeln!(text, "  {question}\n    {literal}{line}{literal:#}"),
+        };
     }
     text
 }

@@ -125,14 +125,14 @@ fn the_worst_case_is_on_the_leader_whatever_the_services_are_called() {
     let stack =
         "services: { admin: { image: 'shop/admin:1' }, web: { image: 'shop/web:1', ports: ['80:80'] } }";
     let folder = home("leader", &[("a.yml", stack), ("z.yml", &stack.replace("{ admin:", "{ worker:"))]);
-    let lines = ["audit a.yml", "audit z.yml", "compare a.yml z.yml --seeds 0..6"];
+    let lines = ["audit a.yml --workers 5", "audit z.yml --workers 5", "compare a.yml z.yml --seeds 0..6"];
     expect![[r#"
-        $ audit a.yml (exit 1)
+        $ audit a.yml --workers 5 (exit 1)
         2 WARNING If the node of web fails or is drained, it is down for 2 to 61 s
         In a trial that lost the leader, it took 61 s: 26.2 s without a leader, 28.2 s until the loss was noticed, 5.0 s restart delay, 1.1 s image pull, 0.5 s start
         Trials without an election took 2 to 17 s
         4 WARNING If the node of admin fails or is drained, it is down for 2 to 61 s
-        $ audit z.yml (exit 1)
+        $ audit z.yml --workers 5 (exit 1)
         2 WARNING If the node of web fails or is drained, it is down for 2 to 61 s
         In a trial that lost the leader, it took 61 s: 26.2 s without a leader, 28.2 s until the loss was noticed, 5.0 s restart delay, 1.1 s image pull, 0.5 s start
         Trials without an election took 2 to 17 s
@@ -179,7 +179,7 @@ fn a_site_with_a_pinned_database_can_pass_the_audit() {
         $ audit site.yml --workers 2 --details (exit 1)
         To live with it: --accept db:tied-to-node
         Fix: a health check and order: start-first, if it can run twice
-        docker service update --detach --health-cmd your-check --health-interval 5s --health-start-period 60s --update-order start-first --rollback-order start-first site_web Scenario: 02-no-rollback.yaml 3 NOTE If a node of web fails, some requests to it fail for about 5 s
+        docker service update --detach --health-cmd your-check --health-interval 5s --health-start-period 60s --update-order start-first --rollback-order start-first site_web Scenario: 02-no-rollback.yaml 3 NOTE If a release is bad, db is down until an operator intervenes
         $ audit checked.yml --workers 2 --accept db:tied-to-node (exit 0)
         Accepted: tied-to-node (db)
         $ audit checked.yml --workers 2 --accept web:tied-to-node (exit 1)
@@ -237,7 +237,7 @@ fn many_replicas_of_one_service_do_not_hide_another_from_size() {
 
 #[test]
 fn an_outage_that_outlasts_a_trial_is_not_said_to_be_permanent() {
-    let stack = "services: { web: { image: app, ports: ['80:80'], deploy: { restart_policy: { delay: 2h }, placement: { constraints: [node.role == worker] } } } }";
+    let stack = "services: { web: { image: shop/app, ports: ['80:80'], deploy: { restart_policy: { delay: 2h }, placement: { constraints: [node.role == worker] } } } }";
     let lines = ["audit s.yml --workers 2", "survive s.yml --workers 2 --seeds 0..1 --orders 1"];
     expect![[r#"
         $ audit s.yml --workers 2 (exit 1)

@@ -176,13 +176,13 @@ volumes:
     for (code, service, level, fix) in [
         ("start-first-with-data", "s_twice", "problem", "stop-first"),
         ("data-in-container", "s_bare", "problem", "back up the data"),
-        ("data-in-container", "s_cache", "warning", "back up the data"),
         ("host-path", "s_files", "warning", "pin it"),
     ] {
         let risk = risk(&audit, code, service);
         assert_eq!(risk["level"], level, "{service}");
         assert_has(&risk["fix"]["text"], fix);
     }
+    assert_eq!(risk(&audit, "data-in-container", "s_cache")["inherent"], true);
     assert_has(&risk(&audit, "host-path", "s_files")["text"], "unless the path is shared");
     assert_has(&risk(&audit, "single-replica", "s_shared")["why_no_fix"], "it has data");
 }
@@ -240,7 +240,7 @@ fn a_route_that_fails_from_the_start_is_broken_already() {
 #[test]
 fn a_service_that_gives_up_stays_down_after_the_registry_is_back() {
     let stack =
-        "services: { web: { image: app, ports: ['80:80'], deploy: { restart_policy: { max_attempts: 2 },
+        "services: { web: { image: app, ports: ['80:80'], deploy: { restart_policy: { max_attempts: 2, window: 1h },
         placement: { constraints: [node.role == worker] } } } }";
     let audit = audited(&with_file("registry", "s.yml", stack), &["s.yml", "--workers", "2"]);
     let risk = risk(&audit, "not-restarted", "s_web");

@@ -101,10 +101,15 @@ fn a_shell_keeps_the_known_image_if_it_plainly_starts_the_program() {
 #[test]
 fn a_socket_is_no_data_but_a_file_may_be() {
     let with = |path: &str| {
-        update("socket", "own:1", "own:2", &format!("ports: ['80:80'], volumes: ['{path}:{path}']"))
+        let stack = |tag| {
+            format!(
+                "services: {{ app: {{ image: 'shop/own:{tag}', ports: ['80:80'], volumes: ['{path}:{path}'] }} }}"
+            )
+        };
+        plan("socket", &stack(1), &stack(2))
     };
     assert_says(&with("/var/run/app.sock"), &["order: start-first"]);
-    assert_says(&with("/var/run/docker.sock"), &["looks like a program that must run only once"]);
+    assert_says(&with("/var/run/docker.sock"), &["mounts the docker socket"]);
     for path in ["/srv/app.db", "/etc/pihole", "/var/lib/docker/volumes/dd/_data"] {
         assert_says(&with(path), &[&format!("can write to the bind mount {path}")]);
     }

@@ -1,24 +1,32 @@
 //! `--help` from outside.
 use crate::common::{command, finish, folder, run};
 
-/// The commands in the help of the program, each with its description.
-pub fn commands() -> Vec<(String, String)> {
+/// The commands in the help of the program, each with its description if it has one there.
+pub fn commands() -> Vec<(String, Option<String>)> {
     let mut help = command(&std::env::temp_dir(), &["--help"]);
     help.env("COLUMNS", "100");
     let help = finish(help).stdout;
-    let (groups, _) = help.split_once("\nOptions:").expect("the options follow the commands");
-    let rows = groups.lines().filter_map(|line| line.strip_prefix("  ")?.split_once(' '));
-    rows.map(|(name, about)| (name.to_owned(), about.trim().to_owned())).collect()
+    let (_, rest) = help.split_once("<COMMAND>\n").expect("the commands follow the usage");
+    let (groups, _) = rest.split_once("\nOptions:").expect("the options follow the commands");
+    let mut commands = Vec::new();
+    for line in groups.lines() {
+        if let Some((name, about)) = line.strip_prefix("  ").and_then(|row| row.split_once(' ')) {
+            commands.push((name.to_owned(), Some(about.trim().to_owned())));
+        } else if let Some((_, names)) = line.split_once(": ") {
+            commands.extend(names.split(',').map(|name| (name.trim().to_owned(), None)));
+        }
+    }
+    commands
 }
 
 #[test]
 fn the_help_of_a_command_begins_with_its_line_in_the_list_and_has_examples() {
     let folder = folder("help");
     let commands = commands();
-    assert_eq!(commands.first().map(|(name, _)| name.as_str()), Some("learn"));
+    assert_eq!(commands.first().map(|(name, _)| name.as_str()), Some("audit"));
     for (name, about) in commands {
         let help = run(&folder, &["help", &name]).stdout;
-        assert_eq!(help.lines().next(), Some(about.as_str()), "{name}");
+        assert!(about.is_none_or(|about| help.lines().next() == Some(&about)), "{name}");
         assert!(help.contains("\nExamples:\n  # "), "{help}");
     }
 }

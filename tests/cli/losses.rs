@@ -88,13 +88,14 @@ fn run_and_plan_agree_on_what_is_safe_for_the_same_files() {
     ] {
         let folder = folder(&format!("run-and-plan-{name}"));
         for (file, tag) in [("old.yml", 16), ("new.yml", 17)] {
-            let service = format!("{{image: 'shop/db:{tag}', ports: ['5432:5432'], volumes: ['{mount}']}}");
-            let stack = format!("services: {{db: {service}}}\nvolumes: {{data: {{}}}}\nversion: '3.9'\n");
+            let service =
+                format!("{{image: 'shop/files:{tag}', ports: ['5432:5432'], volumes: ['{mount}']}}");
+            let stack = format!("services: {{files: {service}}}\nvolumes: {{data: {{}}}}\nversion: '3.9'\n");
             fs::write(folder.join(file), stack).expect("the file can be written");
         }
         let scenario = "name: update\ncluster: { managers: 1, workers: 2 }\nuntil: 45s\ntimeline:
   - { at: 0s, docker: stack deploy -c old.yml shop }
-  - { at: 15s, traffic: { name: users, to: 'shop_db:5432', through: all, rate: 20/s, for: 25s } }
+  - { at: 15s, traffic: { name: users, to: 'shop_files:5432', through: all, rate: 20/s, for: 25s } }
   - { at: 20s, docker: stack deploy -c new.yml shop }\n";
         fs::write(folder.join("update.yaml"), scenario).expect("the file can be written");
         let story = run(&folder, &["run", "update.yaml"]).stdout;

@@ -79,10 +79,12 @@ fn a_port_that_leaves_the_routing_mesh_closes_on_the_other_nodes() {
 }
 
 #[test]
-fn redis_holds_data_with_an_append_only_file() {
-    for (value, code) in [("yes", 1), ("no", 0)] {
+fn redis_holds_data_in_a_volume_unless_it_evicts_any_key() {
+    for (option, code) in
+        [("--appendonly yes", 1), ("--appendonly no", 1), ("--maxmemory-policy allkeys-lru", 0)]
+    {
         let service = format!(
-            "image: 'redis:7.2.VERSION', command: redis-server --appendonly {value}, volumes: ['data:/data'], deploy: {{update_config: {{order: start-first}}}}"
+            "image: 'redis:7.2.VERSION', command: redis-server {option}, volumes: ['data:/data'], deploy: {{update_config: {{order: start-first}}}}"
         );
         Change::of("redis", ONE_NODE, &service).says("PLAN", code, &["damages its data"]);
     }

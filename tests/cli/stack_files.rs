@@ -32,7 +32,10 @@ fn a_stack_file_is_tested_if_it_is_named_and_has_no_pinned_hash() {
     let tested = run(&folder, &["test", "shop/stack.yml"]);
     assert_eq!(
         (tested.code, tested.stdout.as_str()),
-        (0, "PASS shop (seed 0)\n1 passed\n"),
+        (
+            0,
+            "PASS shop (seed 0)\nNo fault was tried on a stack file. `swarm-sim audit` finds what can break it.\n1 passed\n"
+        ),
         "{}",
         tested.stderr
     );

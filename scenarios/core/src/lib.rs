@@ -51,6 +51,7 @@ mod source;
 mod source_file;
 mod source_map;
 mod specs;
+mod statements;
 #[doc(hidden)]
 pub mod ties;
 mod unexpected;

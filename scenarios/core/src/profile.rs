@@ -1,14 +1,13 @@
 //! The one profile of each service, from which all commands and all advice take what kind of program it is.
 //!
 //! `data`, `origin` and the role follow from the service alone. `concurrency` and `migration` also need the other services. `names` has the
-//! words that count as evidence, and `stated` reads the corrections of stack files. `docs/reference/profile.md` has the rules.
+//! words that count as evidence, and `crate::statements` reads the corrections of stack files. `docs/reference/profile.md` has the rules.
 #![expect(clippy::must_use_candidate, reason = "only the crates of this workspace call these functions")]
 mod concurrency;
 mod data;
 mod migration;
 pub mod names;
 mod origin;
-mod stated;
 
 pub use reports::internal::{Answer, Clue, Data, Profile, Role, Statement, Statements, Trait};
 use sim_core::internal::created_services;
@@ -19,10 +18,10 @@ use sim_core::model::{RestartCondition, ServiceSpec, Setup};
 pub use self::data::data_of;
 pub use self::migration::DIGEST_START;
 pub use self::origin::{local_image, local_paths};
-pub use self::stated::{KEY, read_statements, unknown_keys};
 use crate::calls;
 use crate::scenario::commands_of;
 use crate::specs::services_of;
+pub use crate::statements::{KEY, read_statements, unknown_keys};
 
 /// The profiles of some services, by their full names.
 #[derive(Clone, Debug, Default)]

@@ -109,7 +109,7 @@ fn no_rollback_is_advised_for_a_service_that_may_use_a_database() {
         let risk = risk(&audit, "no-rollback", "s_web");
         match keys.contains("--migrate") {
             // Two tasks that migrate must not run at once, so start-first is no advice either.
-            true => assert_has(&risk["why_no_fix"], "it may use a database"),
+            true => assert_has(&risk["why_no_fix"], "a release may migrate data"),
             false => assert_has(&risk["fix"]["text"], "a health check"),
         }
     }
@@ -144,7 +144,7 @@ fn a_migration_is_not_restarted_without_end() {
     let migrate =
         "migrate: { image: app, deploy: { restart_policy: { condition: on-failure, max_attempts: 2 } } }";
     let audit = audit_of_web("migration", "", migrate);
-    assert_has(&risk(&audit, "not-restarted", "s_migrate")["why_no_fix"], "which a restart would repeat");
+    assert_has(&risk(&audit, "not-restarted", "s_migrate")["why_no_fix"], "a restart may repeat a migration");
 }
 
 #[test]

@@ -38,8 +38,8 @@ fn data_on_a_path_that_looks_shared_is_not_pinned() {
     let fixes: Vec<String> =
         of_data.map(|risk| format!("{} {}\n", risk["services"], risk["fix"]["text"])).collect();
     expect![[r#"
-        ["shop_local"] "pin it to the node that has its data"
         ["shop_single"] "order: stop-first"
+        ["shop_local"] "pin it to the node that has its data"
     "#]]
     .assert_eq(&fixes.concat());
     assert_has(&audit["based_on"]["caveats"][0], "shared by all nodes: /mnt/gluster and /mnt/nfs");

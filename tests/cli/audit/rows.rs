@@ -85,7 +85,7 @@ fn rows_are_ranked_by_level_and_do_not_repeat_each_other() {
     let text = dump(&["m1:a", "w1:a", "w2:a"], &services);
     let audit = audited(&with_file("noise", "dump.json", &text), &["dump.json"]);
     assert!(risks(&audit).is_sorted_by_key(|risk| risk["level"] != "problem"));
-    assert_eq!(risk(&audit, "data-in-container", "cache")["level"], "warning");
+    assert_eq!(risk(&audit, "data-in-container", "cache")["level"], "note");
     assert_eq!(risk(&audit, "tied-to-node", "web"), risk(&audit, "tied-to-node", "db"));
     assert_has(&risk(&audit, "single-replica", "worker")["cause"], "If the registry is down");
     assert!(!codes_of(&audit, "worker").contains(&"image-not-on-node"));

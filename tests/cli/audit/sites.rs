@@ -97,7 +97,7 @@ fn a_broker_with_a_fixed_id_gets_no_second_replica() {
 
 #[test]
 fn a_restart_of_docker_ends_a_service_that_only_restarts_on_failure() {
-    let stack = "services: { web: { image: app, ports: ['80:80'], deploy: { replicas: 2, restart_policy: { condition: on-failure } } } }";
+    let stack = "services: { web: { image: shop/app, ports: ['80:80'], deploy: { replicas: 2, restart_policy: { condition: on-failure } } } }";
     expect![[r#"
         problem: If a release exits at its start, web is down until an operator intervenes.
           failure_action: rollback and order: start-first, if it can run twice and no release migrates a database
@@ -143,7 +143,7 @@ fn a_cache_is_not_pinned_at_the_cost_of_its_site() {
     let stack = "services: { web: { image: app, ports: ['80:80'], depends_on: [cache] }, cache: { image: 'redis:7' } }";
     assert_has(
         &risk(&audit_of("cache", stack), "data-in-container", "s_cache")["why_no_fix"],
-        "a pin would take sites down",
+        "this is taken for a cache",
     );
 }
 
@@ -152,7 +152,7 @@ fn closing_remarks_make_room_for_problems() {
     let folder =
         with_file("sites-screen", "s.yml", include_str!("../../testdata/stacks-and-sites/front-none.yml"));
     expect![[r#"
-        3 services of s on an assumed cluster of 3 managers and 5 workers: 4 problems, 1 note.
+        3 services of s on an assumed cluster of 3 managers and 5 workers: 4 problems.
         Site port 80: front; needs app, db, the data of db.
         A load balancer is assumed to keep users away from a lost node.
 
@@ -170,15 +170,15 @@ fn closing_remarks_make_room_for_problems() {
                     comes back after the restart.
          4 PROBLEM  If a release is bad, app is down until an operator intervenes.
                     The update stops old tasks, and nothing rolls it back. front depends on it.
-                    No fix tried: it may use a database that a new version may migrate, so a rollback is not
-                    advised. Try releases on a copy. To live with it: --accept app:no-rollback.
-         5 NOTE     If a node of front fails, some requests to it fail for 5 to 6 s.
-                    Requests go to a lost task until Swarm or the proxy notices.
-                    No safe fix is known.
+                    No fix tried: a rollback is not advised, as a release may migrate data: it has a setting
+                    that names a database. Try releases on a copy. If that is safe, write `x-swarm-sim:
+                    {migrates: false}` in the service. To live with it: --accept app:no-rollback.
 
+        Row 2 does not apply to a single node. State your nodes with --managers and --workers.
         Fine: the loss of any other node; a new leader is elected in 12 to 26 s (5 seeds); a registry outage
         adds no downtime to a node failure; a bad release of front.
-        Inherent in this setup: a bad release interrupts a service with data (db).
+        Inherent in this setup: a bad release interrupts a service with data (db); some requests fail until
+        a lost replica is noticed (front).
         37 trials; pull and start times are assumed. Judged by their downtime, without requests: app and db.
         Not checked for data (unknown image, no volume): app.
         --details shows all causes, commands and assumptions; --scenarios DIR writes the runs.

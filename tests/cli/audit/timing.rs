@@ -223,7 +223,7 @@ services:
         ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ")
     };
     let beginning = "If the node of back fails while the registry is down, it is down";
-    let gives_up = text("{ delay: 60s, max_attempts: 5 }", "other:1");
+    let gives_up = text("{ delay: 60s, max_attempts: 5, window: 1h }", "other:1");
     assert!(gives_up.contains(&format!("{beginning} until an operator intervenes")), "{gives_up}");
     let finds_image = text("{ delay: 30s }", "app:1");
     assert!(finds_image.contains(&format!("{beginning} for ")), "{finds_image}");

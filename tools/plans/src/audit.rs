@@ -19,6 +19,7 @@ mod placement;
 mod profiles;
 mod promotion;
 mod remedy;
+mod repair_settings;
 mod room;
 mod rows;
 mod scenario;

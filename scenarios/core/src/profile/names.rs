@@ -58,8 +58,20 @@ const STORE_SUFFIXES: [&str; 9] =
 /// Last words in the names of the clients of stores: `redis-exporter`, `mongo-express`.
 const CLIENT_WORDS: [&str; 8] = ["admin", "api", "commander", "exporter", "express", "insight", "ui", "web"];
 /// Words of programs that change a schema.
-pub(super) const MIGRATION_WORDS: [&str; 7] =
-    ["alembic", "flyway", "liquibase", "migrate", "migration", "migrations", "migrator"];
+pub(super) const MIGRATION_WORDS: [&str; 12] = [
+    "alembic",
+    "automigrate",
+    "dbmigrate",
+    "dbmigration",
+    "dbmigrations",
+    "dbmigrator",
+    "flyway",
+    "liquibase",
+    "migrate",
+    "migration",
+    "migrations",
+    "migrator",
+];
 /// Words of programs that run on a schedule.
 pub(super) const SCHEDULER_WORDS: [&str; 13] = [
     "beat",

@@ -1,14 +1,12 @@
 //! What may help against a cause, as docker commands. Each remedy passes through the judge of advice.
 //!
-//! The repair of an obstacle comes from the table of [`repairs_for`]. The other remedies let a service outlast an event whose
+//! The repair of an obstacle comes from [`repair_settings`](super::repair_settings). The other remedies let a service outlast an event whose
 //! obstacles no setting removes, or protect its data.
 use reports::internal::Danger;
 use scenarios::advice::internal::named::{HEALTH_CHECK, ROLL_BACK_ON_FAILURE, SECOND_REPLICA, START_FIRST};
-use scenarios::advice::internal::repairs_for;
 use scenarios::advice::{DataRisk, Rule, ServiceOption, SettingValue};
 use scenarios::shell::quote;
 use scenarios::sites::has_socket;
-use sim_core::internal::obstacles::UpdateReaction;
 use sim_core::model::command::{ClientWait, ServiceCreate};
 use sim_core::model::spec::MountKind;
 use sim_core::model::{Failure, FailureAction, ServiceMode, UpdateOrder};
@@ -16,6 +14,7 @@ use sim_core::model::{Failure, FailureAction, ServiceMode, UpdateOrder};
 use super::events::Event;
 use super::harm::{Case, Cause};
 use super::model::{Model, Service};
+use super::repair_settings::RepairSetting;
 use crate::fixes::{Circumstances, Fixer, KnownCheck};
 use crate::specs::{asks_for_role, has_effective_check};
 use crate::trial::Cause as RequestCause;
@@ -56,61 +55,6 @@ impl Change {
         (!flags.is_empty())
             .then(|| format!("service update --detach {} {}", flags.join(" "), quote(&self.service)))
     }
-}
-
-/// An option of a service, and the value that repairs an obstacle.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct RepairSetting {
-    stack_key: &'static str,
-    flag: &'static str,
-    value: String,
-}
-
-impl RepairSetting {
-    fn new(option: ServiceOption, value: &str) -> Self {
-        RepairSetting { stack_key: option.stack_key(), flag: option.flag(), value: value.to_owned() }
-    }
-
-    /// Its flag and its value, after a space.
-    fn as_flag(&self) -> String {
-        format!(" {} {}", self.flag, quote(&self.value))
-    }
-
-    /// `update_config.monitor: 30s`
-    pub(super) fn as_key(&self) -> String {
-        format!("{}: {}", self.stack_key.trim_start_matches("deploy."), self.value)
-    }
-}
-
-/// The settings from the table of repairs that apply to the obstacle of a case, and are safe for its service.
-pub(super) fn repair_settings(model: &Model, fixer: &Fixer<'_>, case: &Case) -> Vec<RepairSetting> {
-    let Some(service) = case.service.as_ref().map(|name| &model.services[name]) else { return Vec::new() };
-    let mut circumstances = Circumstances {
-        has_users: service.has_users,
-        may_leave_data: service.may_leave_data(),
-        ..Circumstances::default()
-    };
-    if let Some(UpdateReaction::AfterMonitor { ran_for, .. }) = case.evidence.reaction {
-        circumstances.ran_for = Some(ran_for);
-    }
-    let repairs = match (case.cause, case.evidence.reaction, case.evidence.reason()) {
-        (Cause::ShortMonitor | Cause::NoRollback, Some(reaction), _) if service.rolls_back() => {
-            repairs_for(reaction)
-        }
-        (Cause::NotRestarted | Cause::SingleReplica | Cause::TasksFail | Cause::Other, _, Some(obstacle)) => {
-            repairs_for(obstacle)
-        }
-        _ => return Vec::new(),
-    };
-    let create = service.as_created();
-    let mut settings = Vec::new();
-    for fixed in repairs.rules.iter().filter_map(|rule| fixer.apply(&create, &[rule], circumstances)) {
-        for setting in fixed.settings {
-            let SettingValue::Literal(value) = setting.value else { return Vec::new() };
-            settings.push(RepairSetting::new(setting.option, &value));
-        }
-    }
-    settings
 }
 
 /// A change that is worth a trial, or why there is none.
@@ -495,7 +439,7 @@ impl Service {
     }
 
     /// The service as rules of advice take it.
-    fn as_created(&self) -> ServiceCreate {
+    pub(super) fn as_created(&self) -> ServiceCreate {
         ServiceCreate {
             spec: (*self.spec).clone(),
             networks: Vec::new(),

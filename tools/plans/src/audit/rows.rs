@@ -10,7 +10,8 @@ use super::events::{Event, Kind};
 use super::fix::{self, Fix};
 use super::harm::{Case, Cause, Harm, Length};
 use super::model::{Model, Service};
-use super::remedy::{Reason, Remedy, RepairSetting, repair_settings};
+use super::remedy::{Reason, Remedy};
+use super::repair_settings::{RepairSetting, repair_settings};
 use super::room::Shortage;
 use super::{Inherent, Trials};
 use crate::findings::Level;
@@ -222,6 +223,10 @@ pub(super) fn uncovered_cases<'a>(events: &[Event], cases: &'a [Case]) -> Vec<&'
                     && !event.lacks_registry
                     && other.cause == case.cause
                     && other.is_as_bad_as(case);
+            }
+            // Attempts that run out sooner or later need no second row for the registry.
+            if events[other.event].kind == Kind::TaskFailures {
+                return events[case.event].lacks_registry && other.cause == case.cause;
             }
             // The search for a node with the image makes an outage longer, also if it ends by itself.
             let is_longer = case.cause == Cause::NoImage && case.harm > other.harm;

@@ -7,11 +7,11 @@ use crate::world::{Case, found};
 /// The paths of all advised settings for an update of a service with this mount and this `deploy` section.
 fn advised(mount: &str, deploy: &str) -> (Vec<String>, Plan) {
     let stack = format!(
-        "services: {{db: {{image: 'db:1', ports: ['5432:5432'], volumes: [{mount}], deploy: {{{deploy}}}}}}}
+        "services: {{files: {{image: 'shop/files:1', ports: ['5432:5432'], volumes: [{mount}], deploy: {{{deploy}}}}}}}
 volumes: {{data: {{}}}}
 version: '3.9'"
     );
-    let plan = Case::was(&stack).plan(&stack.replace("db:1", "db:2"));
+    let plan = Case::was(&stack).plan(&stack.replace("files:1", "files:2"));
     let settings =
         plan.findings.iter().flat_map(|finding| &finding.advice).flat_map(|advice| &advice.settings);
     (settings.map(|setting| format!("{}: {}", setting.path, setting.value)).collect(), plan)
@@ -48,7 +48,7 @@ fn no_room_is_made_for_a_second_task_beside_the_same_volume() {
     assert_eq!(settings, [""; 0]);
     assert!(
         reasons.contains(
-            "Tried: with deploy.update_config.order: stop-first, it finishes, but with a drawback. db does not"
+            "Tried: with deploy.update_config.order: stop-first, it finishes, but with a drawback. files does not"
         ),
         "{reasons}"
     );

@@ -90,7 +90,8 @@ fn an_edited_config_is_explained_and_hides_no_change() {
 
 #[test]
 fn a_standing_loss_names_its_cause() {
-    let report = Case::was(&routed("web:1", "start-first", "")).report(&routed("web:2", "start-first", ""));
+    let report =
+        Case::was(&routed("shop/web:1", "start-first", "")).report(&routed("shop/web:2", "start-first", ""));
     let text = read(&report, false);
     says(&text, "As with any update: requests to web fail for up to");
     says(&text, "until Traefik's next poll. (--details");

@@ -38,8 +38,7 @@ fn order_and_spelling_are_no_change() {
 
 #[test]
 fn an_accepted_outage_is_no_problem() {
-    let text =
-        "services: {web: {image: 'w:1', ports: ['80:80'], x-swarm-sim: {accept: [outage]}}}\nversion: '3.9'";
+    let text = "services: {web: {image: 'shop/w:1', ports: ['80:80'], x-swarm-sim: {accept: [outage]}}}\nversion: '3.9'";
     let plan = Case::was(text).plan(&text.replace("w:1", "w:2"));
     assert!(found(&plan, "outage").is_accepted);
     assert_eq!(plan.verdict(), Verdict::Fine);

@@ -16,9 +16,9 @@ use crate::declared::DeclaredCommand;
 use crate::docker::{self, CommandError, PastedText, Surroundings};
 use crate::error::{Location, NameKind, Problem};
 use crate::file::{EntryFile, TextOrList, YamlText};
-use crate::profile::read_statements;
 use crate::prompt::{ClientHost, client_host};
 use crate::source_file::TextPosition;
+use crate::statements::read_statements;
 
 /// The remark about a join token that was copied.
 const FOREIGN_TOKEN: &str = "a copied join token fits only the swarm and the seed that printed it; in any other run, \

@@ -232,11 +232,7 @@ fn careful_stack(seed: u64) -> Value {
     let program = json!({ "image": "shop/app:1", "healthcheck": check, "deploy": { "replicas": 2, "update_config": update } });
     let mut services = json!({ "web": program, "api": program });
     services["web"]["ports"] = json!(["80:80"]);
-    services["web"]["environment"] = json!({ "API_URL": "http://api", "CACHE_HOST": "cache" });
-    services["cache"] = json!({ "image": "redis:7", "deploy": { "placement": { "constraints": ["node.hostname == worker-1"] } } });
-    if stream.below(2) == 0 {
-        services.as_object_mut().expect("it is a table").remove("cache");
-    }
+    services["web"]["environment"] = json!({ "API_URL": "http://api" });
     let host_port = json!([{ "target": 80, "published": 80, "mode": "host" }]);
     let lapses = [
         ("restart_policy", json!({ "max_attempts": 1 + stream.below(40) })),
@@ -258,7 +254,7 @@ fn careful_stack(seed: u64) -> Value {
         ("volumes", json!(["/srv/files:/srv"])),
         ("ports", host_port),
     ];
-    for _ in 0..1 + stream.below(2) {
+    for _ in 0..1 + seed % 2 {
         let (key, value) = lapses[stream.below(lapses.len() as u64) as usize].clone();
         match (key, ["web", "api"][stream.below(2) as usize]) {
             ("ports", _) => services["web"][key] = value,
