@@ -8,6 +8,7 @@ mod catalog;
 mod haproxy;
 mod listing;
 mod nginx;
+mod reading;
 mod review;
 mod routing;
 mod rule;
@@ -44,6 +45,11 @@ pub(crate) trait Proxy: Debug + Send + Sync + RefUnwindSafe {
 
     /// The routes that follow from one poll.
     fn read(&self, surroundings: &Surroundings<'_>, rng: &mut Stream) -> Routing;
+
+    /// False if the tasks of a service certainly have no effect on its routes.
+    fn may_list(&self, _service: &ServiceSpec) -> bool {
+        true
+    }
 
     /// Why it exits at its start, and the flag concerned.
     fn rejection(&self) -> Option<(ProxyProblem, String)> {

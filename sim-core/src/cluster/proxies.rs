@@ -97,7 +97,7 @@ impl SimulatedCluster {
             return;
         }
         let mut proxy = self.traffic.proxies.remove(&task).expect("the proxy runs");
-        let routes = self.fast_forward.is_some().then(|| proxy.listing());
+        let routes = self.fast_forward.is_some().then(|| proxy.routes());
         let host = self.host(proxy.host);
         let facts = if host.frozen.is_some() {
             proxy.next_poll = Some(now + FROZEN_PAUSE);
@@ -118,7 +118,7 @@ impl SimulatedCluster {
             proxy.hindered_by = seen.as_ref().err().and_then(|problem| self.hindrance(on, *problem, effects));
             proxy.polled(now, seen)
         };
-        let has_changed = routes.is_some_and(|routes| !facts.is_empty() || routes != proxy.listing());
+        let has_changed = routes.is_some_and(|routes| !facts.is_empty() || proxy.differs_from(&routes));
         for fact in facts {
             effects.because(proxy.hindered_by.unwrap_or(proxy.started_by), |effects| {
                 effects.extended_fact(ExtendedFact::Proxy(fact))

@@ -39,7 +39,7 @@ pub(crate) struct ListedService {
 }
 
 /// A task that has a node.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub(crate) struct ListedTask {
     pub(crate) id: TaskId,
     pub(crate) host: HostId,

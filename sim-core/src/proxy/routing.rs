@@ -1,10 +1,11 @@
 //! The result of a poll: the routes, and why others are missing.
+use std::cmp::Reverse;
 use std::net::Ipv4Addr;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use super::Owner;
 use super::rule::{Rule, Verdict};
-use crate::kernel::{SimDuration, SortedSet};
+use crate::kernel::{SimDuration, SortedMap, SortedSet};
 use crate::model::setup::RequestUrl;
 use crate::model::{HostId, NetworkId, ProxyProblem, ServiceId, TaskId};
 
@@ -20,6 +21,31 @@ pub(crate) struct Routing {
     pub(super) notices: SortedSet<(Option<ServiceId>, ProxyProblem, Arc<str>)>,
     /// Set if it has no routes at all, for this reason.
     pub(super) unusable: Option<ProxyProblem>,
+    /// Made for the first request. The routes do not change after that.
+    pub(super) index: OnceLock<RouteIndex>,
+}
+
+/// The places of the routes that a request can match, so that it need not try every rule.
+#[derive(Clone, Debug, Default)]
+pub(super) struct RouteIndex {
+    /// The routes that only match the host names which they spell out.
+    by_host: SortedMap<String, Vec<usize>>,
+    others: Vec<usize>,
+}
+
+impl RouteIndex {
+    fn of(routes: &[Route]) -> Self {
+        let mut index = RouteIndex::default();
+        for (place, route) in routes.iter().enumerate() {
+            match route.rule.only_hosts() {
+                Some(hosts) => hosts
+                    .into_iter()
+                    .for_each(|host| index.by_host.entry(host.to_owned()).or_default().push(place)),
+                None => index.others.push(place),
+            }
+        }
+        index
+    }
 }
 
 /// What happens to some requests.
@@ -143,6 +169,13 @@ impl Routing {
         self.notices.insert((owner.map(|owner| owner.id), problem, name.into()));
     }
 
+    /// The routes that may match a request, each with its place.
+    fn candidates(&self, url: &RequestUrl) -> impl Iterator<Item = (usize, &Route)> {
+        let index = self.index.get_or_init(|| RouteIndex::of(&self.routes));
+        let places = index.by_host.get(&url.host).into_iter().flatten().chain(&index.others);
+        places.map(|place| (*place, &self.routes[*place]))
+    }
+
     /// What happens to a request that arrives at a port. Clients follow one redirection.
     pub(super) fn action(&self, url: &RequestUrl, port: u16) -> Action {
         if let Some(problem) = self.unusable {
@@ -152,20 +185,21 @@ impl Routing {
             return Action::Refuse(ProxyProblem::NoEntryPoint, None);
         }
         let mut is_redirected = false;
-        let mut found = best(self.routes.iter(), url, &|route_port| route_port == port);
+        let mut found = best(self.candidates(url), url, &|route_port| route_port == port);
         if found.is_some_and(|(route, verdict)| route.redirects && verdict == Verdict::Yes) {
             is_redirected = true;
             // If the entry points are unknown, a route that redirects is taken to be on the first port only.
             let is_everywhere = |route: &Route| route.redirects && route.ports.is_none();
-            let others = self.routes.iter().filter(|route| !is_everywhere(route));
+            let others = self.candidates(url).filter(|(_, route)| !is_everywhere(route));
             found = best(others, url, &|route_port| route_port != port)
                 .or(found.filter(|(route, _)| is_everywhere(route)));
         }
         match found {
             Some((route, Verdict::Yes)) => route.action.clone(),
             Some((_, Verdict::Unknown | Verdict::No)) => Action::Refuse(ProxyProblem::NotSimulated, None),
-            None => match best(self.missing.iter(), url, &|route_port| (route_port == port) != is_redirected)
-            {
+            None => match best(self.missing.iter().enumerate(), url, &|route_port| {
+                (route_port == port) != is_redirected
+            }) {
                 Some((route, Verdict::Yes)) => route.action.clone(),
                 Some(_) | None => Action::Refuse(ProxyProblem::NoRoute, None),
             },
@@ -173,15 +207,18 @@ impl Routing {
     }
 }
 
-/// The route with the highest priority that matches or may match, on one of some ports.
+/// The route with the highest priority that matches or may match, on one of some ports. Of several, that with the first place.
 fn best<'a>(
-    routes: impl DoubleEndedIterator<Item = &'a Route>,
+    routes: impl Iterator<Item = (usize, &'a Route)>,
     url: &RequestUrl,
     is_port: &dyn Fn(u16) -> bool,
 ) -> Option<(&'a Route, Verdict)> {
-    let listens = |route: &&Route| {
+    let listens = |(_, route): &(usize, &Route)| {
         route.ports.as_ref().is_none_or(|ports| ports.iter().any(|route_port| is_port(*route_port)))
     };
-    let judged = routes.rev().filter(listens).map(|route| (route, route.rule.judge(url)));
-    judged.filter(|(_, verdict)| *verdict != Verdict::No).max_by_key(|(route, _)| route.priority)
+    let judged = routes.filter(listens).map(|(place, route)| (place, route, route.rule.judge(url)));
+    let matching = judged.filter(|(_, _, verdict)| *verdict != Verdict::No);
+    matching
+        .max_by_key(|(place, route, _)| (route.priority, Reverse(*place)))
+        .map(|(_, route, verdict)| (route, verdict))
 }

@@ -82,7 +82,7 @@ impl Rule {
     /// True if no request has a host name that the rule accepts.
     fn has_host_conflict(&self) -> bool {
         let admits_host = |url: &RequestUrl| url.host.is_empty() || self.admits_host(url);
-        !self.candidates().iter().any(admits_host) && !self.admits_other_hosts()
+        !self.candidates().iter().any(admits_host) && self.only_hosts().is_some()
     }
 
     /// False if the `Host` conditions alone rule a request out.
@@ -95,13 +95,15 @@ impl Rule {
         }
     }
 
-    /// True if it may match a host name that it does not spell out.
-    fn admits_other_hosts(&self) -> bool {
+    /// The host names to which it is limited. None if it may match one that it does not spell out.
+    pub(super) fn only_hosts(&self) -> Option<Vec<&str>> {
         match self {
-            Rule::Host(host) => host.starts_with('*'),
-            Rule::All(rules) => rules.iter().all(Rule::admits_other_hosts),
-            Rule::Any(rules) => rules.iter().any(Rule::admits_other_hosts),
-            Rule::Always(_) | Rule::Path(_) | Rule::PathPrefix(_) | Rule::Unknown | Rule::Not(_) => true,
+            Rule::Host(host) => (!host.starts_with('*')).then(|| vec![host.as_str()]),
+            Rule::All(rules) => rules.iter().find_map(Rule::only_hosts),
+            Rule::Any(rules) => {
+                Some(rules.iter().map(Rule::only_hosts).collect::<Option<Vec<_>>>()?.concat())
+            }
+            Rule::Always(_) | Rule::Path(_) | Rule::PathPrefix(_) | Rule::Unknown | Rule::Not(_) => None,
         }
     }
 

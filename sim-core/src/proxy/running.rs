@@ -1,6 +1,7 @@
 //! The task of a proxy: when it polls, what it knows in between, and whose turn it is (spec proxies 1).
 use std::sync::Arc;
 
+use super::reading::Reading;
 use super::routing::{Retry, Routing};
 use super::{Action, Conduct, Destination, Forward, Proxy, Surroundings};
 use crate::kernel::{SimDuration, SimTime, SortedMap, SortedSet, StateDigest, Stream};
@@ -34,6 +35,8 @@ pub(crate) struct RunningProxy {
     phase: Option<SimTime>,
     #[digest(skip = "the facts of its polls have it")]
     routing: Arc<Routing>,
+    #[digest(skip = "it only saves work")]
+    reading: Option<Arc<Reading>>,
     #[digest(skip = "follows from the routing")]
     listed: SortedMap<ServiceId, SortedSet<TaskId>>,
     pub(crate) next_poll: Option<SimTime>,
@@ -48,6 +51,9 @@ pub(crate) struct RunningProxy {
     resting: SortedMap<Destination, SimTime>,
     rng: Stream,
 }
+
+/// The routes of a proxy at some time.
+pub(crate) struct Routes(Arc<Routing>);
 
 impl RunningProxy {
     /// A proxy that starts now, and is about to poll.
@@ -72,6 +78,7 @@ impl RunningProxy {
             forwards_all: !setup.kind.reads_labels(),
             phase: Some(setup.poll_at.unwrap_or(now) + shift),
             routing: Arc::default(),
+            reading: None,
             listed: SortedMap::new(),
             next_poll: Some(now),
             failing: None,
@@ -94,12 +101,15 @@ impl RunningProxy {
         match seen {
             Ok(surroundings) => {
                 facts.extend(before.map(|_| ProxyFact::PollSucceeds { proxy }));
-                let routing = self.program.read(&surroundings, &mut self.rng);
+                if !self.reading.as_ref().is_some_and(|reading| reading.is_current(&surroundings)) {
+                    let (routing, reading) = Reading::of(&*self.program, &surroundings, &mut self.rng);
+                    self.reading = reading.map(Arc::new);
+                    self.adopt(routing, &mut facts);
+                }
                 // Such a proxy exits, and its next task tries again.
-                let starts_again = routing.unusable == Some(ProxyProblem::NoName);
+                let starts_again = self.routing.unusable == Some(ProxyProblem::NoName);
                 self.next_poll =
                     if starts_again { Some(now + DEFAULT_RESTART_DELAY) } else { self.regular_poll(now) };
-                self.adopt(routing, &mut facts);
             }
             Err(problem) => {
                 if before.is_none_or(|(earlier, _)| earlier != problem) {
@@ -111,6 +121,7 @@ impl RunningProxy {
                 self.next_poll = if keeps_routes { Some(now + pause) } else { self.regular_poll(now) };
                 if !keeps_routes {
                     (self.routing, self.listed) = (Arc::new(Routing::unusable(problem)), SortedMap::new());
+                    self.reading = None;
                 }
             }
         }
@@ -183,6 +194,16 @@ impl RunningProxy {
     /// True if its last poll has found this problem.
     pub(crate) fn has_notice(&self, notice: &(Option<ServiceId>, ProxyProblem, Arc<str>)) -> bool {
         self.routing.notices.contains(notice)
+    }
+
+    /// Its routes, to compare them with those after a poll.
+    pub(crate) fn routes(&self) -> Routes {
+        Routes(Arc::clone(&self.routing))
+    }
+
+    /// True if a person would read other routes now.
+    pub(crate) fn differs_from(&self, Routes(earlier): &Routes) -> bool {
+        !Arc::ptr_eq(earlier, &self.routing) && earlier.listing() != self.listing()
     }
 
     /// Its routes since the last poll.

@@ -177,6 +177,12 @@ impl Proxy for Traefik {
         Conduct { asks, interval, throttle: None, keeps_routes: true, statuses: STATUSES }
     }
 
+    fn may_list(&self, service: &ServiceSpec) -> bool {
+        let mentions_traefik = |key: &String| key.to_ascii_lowercase().contains(keys::ROOT);
+        let mut keys = service.annotations.labels.keys().chain(service.task.container.labels.keys());
+        self.options.exposes_by_default || keys.any(mentions_traefik)
+    }
+
     fn rejection(&self) -> Option<(ProxyProblem, String)> {
         self.options.rejection.clone()
     }
