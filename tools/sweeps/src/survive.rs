@@ -1,8 +1,8 @@
 //! How many hosts or zones can be lost until a service no longer serves.
+mod in_turn;
 mod orders;
 mod report;
 
-use std::cell::LazyCell;
 use std::cmp::Reverse;
 
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
@@ -15,9 +15,8 @@ use serde_json::json;
 use sim_core::internal::SortIndirect;
 use sim_core::internal::obstacles::{Breakdown, Obstacle};
 use sim_core::kernel::{SortedMap, SortedSet};
-use trials::internal::{Base, Trial, is_under_way, remaining_obstacles};
+use trials::internal::Base;
 
-use self::orders::{nth_permutation, shuffle, splitmix64};
 use crate::end_state::{hosts_of_tasks, run_to_end, running_on};
 use crate::loss::{Effect, effects};
 use crate::serving::{Lack, Replicas, Requirement, Role, Serving};
@@ -98,15 +97,6 @@ enum Orders {
     Exhaustive,
     /// So many random ones, and two adversarial ones for each service.
     Sampled(usize),
-}
-
-/// What an adversarial order takes first.
-#[derive(Clone, Copy, Debug)]
-enum Target {
-    /// Managers until the quorum is lost, so that nothing is replaced any more.
-    Managers,
-    /// The hosts with tasks of a service, until no suitable node is left.
-    Tasks,
 }
 
 /// Fatal losses by service.
@@ -309,31 +299,7 @@ impl Experiment {
 
     fn run(self, orders: Orders) -> SeedResult {
         let at_once = self.lose_at_once();
-        let names: Vec<&String> = self.domains.keys().collect();
-        let mut in_turn = InTurn::default();
-        let mut keep_shortest = |losses: InTurn| {
-            keep_shorter(&mut in_turn.fatal, losses.fatal);
-            keep_shorter(&mut in_turn.without_data, losses.without_data);
-        };
-        match orders {
-            Orders::Exhaustive => {
-                for number in 0..(1..=names.len() as u64).product() {
-                    keep_shortest(self.lose_in_order(nth_permutation(names.clone(), number)));
-                }
-            }
-            Orders::Sampled(count) => {
-                for number in 0..count as u64 {
-                    keep_shortest(self.lose_in_order(shuffle(names.clone(), splitmix64(self.seed, number))));
-                }
-                for service in at_once.keys() {
-                    for target in [Target::Managers, Target::Tasks] {
-                        keep_shortest(self.lose_in_turn(|cluster, lost| {
-                            self.most_dangerous(cluster, service, lost, target)
-                        }));
-                    }
-                }
-            }
-        }
+        let in_turn = in_turn::shortest_losses(&self, orders, &at_once);
         SeedResult {
             seed: self.seed,
             at_once,
@@ -341,11 +307,6 @@ impl Experiment {
             shortfalls: Shortfall::all(&self.cluster).collect(),
             serving: self.serving,
         }
-    }
-
-    fn lose_in_order(&self, order: Vec<String>) -> InTurn {
-        let mut order = order.into_iter();
-        self.lose_in_turn(|_, _| order.next())
     }
 
     /// What must be lost at once to leave each service too few tasks, or without a service that it requires.
@@ -396,82 +357,6 @@ impl Experiment {
             obstacle: None,
         })
     }
-
-    /// The next loss of an adversarial order for a service.
-    fn most_dangerous(
-        &self,
-        cluster: &Cluster,
-        service: &str,
-        lost: &[String],
-        target: Target,
-    ) -> Option<String> {
-        let managers = cluster.managers();
-        let running = running_on(cluster, service);
-        let has_leader = cluster.leader().is_some();
-        let danger = |members: &[String]| {
-            let manages = has_leader && members.iter().any(|host| managers.contains(&host.as_str()));
-            let has_task = members.iter().any(|host| running.contains(host));
-            match target {
-                Target::Managers => (manages, has_task),
-                Target::Tasks => (has_task, manages),
-            }
-        };
-        let left = self.domains.iter().filter(|(name, _)| !lost.contains(name));
-        left.max_by_key(|(_, members)| danger(members)).map(|(name, _)| name.clone())
-    }
-
-    /// True if a service does not serve, and a task of it is on its way.
-    fn is_recovering(&self, cluster: &Cluster) -> bool {
-        let health = self.serving.health(cluster);
-        let mut services = cluster.store().into_iter().flat_map(|store| store.services());
-        services.any(|service| health(service.name()).is_err() && is_under_way(service, cluster))
-    }
-
-    /// Loses one after the other. `next` chooses from the cluster and what is lost already. Returns what was lost when each
-    /// service no longer served, or a replica was without its data.
-    fn lose_in_turn(&self, mut next: impl FnMut(&Cluster, &[String]) -> Option<String>) -> InTurn {
-        let health = self.serving.health(&self.cluster);
-        let services: Vec<&str> =
-            self.cluster.services().filter(|service| health(service) != Err(Lack::Replicas)).collect();
-        let mut trial = Trial::new(self.base.fork());
-        let mut gone = SortedMap::new();
-        let mut lost = Vec::new();
-        let mut without_data = FatalLosses::new();
-        while let Some(domain) = next(trial.cluster(), &lost) {
-            trial.crash(self.domains[&domain].clone());
-            lost.push(domain);
-            trial.run_for(RECOVERY_TIME);
-            if self.is_recovering(trial.cluster()) {
-                // Each service has a verdict of its own.
-                let _ = trial.wait();
-            }
-            let cluster = trial.cluster();
-            let health = self.serving.health(cluster);
-            let remaining = LazyCell::new(|| remaining_obstacles(&cluster.recording()));
-            for service in &services {
-                if gone.contains_key(*service) {
-                    continue;
-                }
-                let loss = |lack| {
-                    let obstacle = self
-                        .serving
-                        .owner(service, lack)
-                        .and_then(|owner| Some(remaining.get(owner)?.obstacle));
-                    let missing = self.serving.missing(service, lack).cloned();
-                    FatalLoss { domains: lost.clone(), seed: self.seed, lack, missing, obstacle }
-                };
-                let lack = health(service).err();
-                gone.extend(lack.map(|lack| ((*service).to_owned(), loss(lack))));
-                if lack != Some(Lack::Replicas) && self.serving.has_left_any_data(cluster, service) {
-                    without_data.entry((*service).to_owned()).or_insert_with(|| loss(Lack::Data));
-                }
-            }
-            if gone.len() == services.len() {
-                break;
-            }
-        }
-        InTurn { fatal: gone, without_data }
-    }
 }
 
 /// For each service that lacks tasks before any loss: its worst shortfall, and the seed of that unless all seeds have it.
@@ -490,17 +375,6 @@ fn worst_shortfalls(results: &[SeedResult]) -> SortedMap<String, (Shortfall, Opt
         worst.insert(shortfall.service.clone(), (shortfall.clone(), (!is_general).then_some(seed)));
     }
     worst
-}
-
-fn keep_shorter(shortest: &mut FatalLosses, losses: FatalLosses) {
-    for (service, loss) in losses {
-        let known = shortest.entry(service).or_insert_with(|| loss.clone());
-        if (loss.domains.len(), Reverse(loss.lack), &loss.domains)
-            < (known.domains.len(), Reverse(known.lack), &known.domains)
-        {
-            *known = loss;
-        }
-    }
 }
 
 /// The hosts of each failure domain, by its name.
