@@ -130,6 +130,10 @@ impl<O: RunObserver> RunObserver for WithLatency<O> {
 pub(crate) struct VirtualTime<'a>(pub(crate) &'a ProgressBar);
 
 impl RunObserver for VirtualTime<'_> {
+    fn needs_all_state_hashes(&self) -> bool {
+        false
+    }
+
     fn reached(&mut self, time: SimTime) {
         if !self.0.is_hidden() {
             self.0.set_message(format!("(a run is at {} virtual seconds)", seconds(time)));

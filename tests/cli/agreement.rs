@@ -375,7 +375,11 @@ fn a_health_check_keeps_requests_from_a_replica_that_is_starting() {
         Fix: a health check that succeeds when the program answers
         In a trial with this fix: some requests fail for about 3 s, instead of for about 91 s
     "#]]
-    .assert_eq(&sentences(&home("early", &[("s.yml", stack)]), &["audit s.yml --workers 0"], &words));
+    .assert_eq(&sentences(
+        &home("early", &[("s.yml", stack)]),
+        &["audit s.yml --workers 0 --details"],
+        &words,
+    ));
 }
 
 #[test]

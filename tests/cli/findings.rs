@@ -24,13 +24,15 @@ use crate::common::{files, folder, run};
 use crate::serve::Served;
 
 /// The kinds that no run can show, and why.
-const WITHOUT_RUN: [(&str, &str); 14] = [
+const WITHOUT_RUN: [(&str, &str); 16] = [
     ("failed-before", "only the history in a dump shows it, and the runs assume that the cause is gone"),
     ("data-not-checked", "it says that no rule tells whether the data is readable, so a run has none either"),
     ("old-files-invalid", "it is about the input of the plan, not about the deployment"),
     ("file-missing", "it is about the files in Git; docker deploys nothing without the file"),
     ("not-mounted", "simulated programs open no files"),
     ("path-of-client", "simulated hosts have every path"),
+    ("image-of-client", "it guesses where an image was built, and simulated hosts can pull it"),
+    ("separate-stores", "simulated stores have no keys that a caller could miss"),
     ("image-suspect", "it guesses what the author meant"),
     ("memory-unbounded", "simulated programs do not size their heap by the node"),
     ("version-conflict", "simulated engines accept every version of the API"),

@@ -69,7 +69,16 @@ fn each_service_has_its_profile() {
 
 #[test]
 fn audits_warn_of_what_no_single_fault_shows() {
-    let files = ["built-here", "attempts", "split-state", "cache-first", "host-with-port", "host-not-ascii"];
+    let files = [
+        "built-here",
+        "attempts",
+        "split-state",
+        "cache-first",
+        "host-with-port",
+        "host-not-ascii",
+        "one-attempt",
+        "host-ports",
+    ];
     let printed: String =
         files.iter().map(|file| transcript(&cases(), &format!("audit {file}.yml"))).collect();
     expect_file![cases().join("audits.txt")].assert_eq(&printed);

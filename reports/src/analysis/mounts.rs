@@ -90,6 +90,7 @@ impl MountUse {
         if mount.read_only
             || matches!(mount.kind, MountKind::Tmpfs | MountKind::NamedPipe)
             || is_bind && sim_core::cannot_hold_data(&mount.source)
+            || is_bind && matches!(mount.source.trim_end_matches('/'), "/run" | "/var/run")
         {
             MountUse::Nothing
         } else if is_bind && (is_within(&CONFIGURATION_FOLDERS) || is_configuration_file(&name)) {

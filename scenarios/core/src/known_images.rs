@@ -117,6 +117,13 @@ impl KnownImage {
         self.entry["used_as"] == "cache"
     }
 
+    /// The key `health` of its entry, if the image has a health check of its own.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn own_health_check(&self) -> Option<&Value> {
+        self.entry["image"].get("health")
+    }
+
     /// True if the image is mostly used as a cache, and this container does not ask for an append-only file.
     #[doc(hidden)]
     #[must_use]

@@ -134,7 +134,10 @@ fn profile(specs: &[&ServiceSpec], surroundings: Surroundings, setup: &Setup) ->
         match &users {
             Some(clue) => role.clue = clue.clone(),
             None if is_never_restarted(present) => role = Trait::new(Role::RunsOnce, Clue::NeverRestarted),
-            None => {}
+            None => {
+                role = names::setup_word(present)
+                    .map_or(role, |word| Trait::new(Role::RunsOnce, Clue::Word(word.to_owned())))
+            }
         }
     }
     let data = specs

@@ -79,6 +79,12 @@ pub trait RunObserver {
         false
     }
 
+    /// False if only the last state hash is read. Those at the times of expectations are then left out.
+    #[doc(hidden)]
+    fn needs_all_state_hashes(&self) -> bool {
+        true
+    }
+
     /// True if the capture must have every message between agents and managers, as for the drawing of the essay.
     #[doc(hidden)]
     fn needs_messages(&self) -> bool {

@@ -74,7 +74,10 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     let reads_each_task =
         check || explain.is_some() || arguments.perfetto.is_some() || arguments.also.has_kubernetes();
     let bar = RunBar::new(scenario.setup.until);
-    let mut observer = ProgressAndTrace { trace, raft, page, bar, series, reads_each_task };
+    let writes_json = arguments.format == Format::Json || arguments.json.is_some();
+    let prints_all_hashes = writes_json || arguments.report.is_some();
+    let mut observer =
+        ProgressAndTrace { trace, raft, page, bar, series, reads_each_task, prints_all_hashes };
     observer.write_line(|| trace_header(&info));
     let shows_all = check || arguments.report.is_some() || arguments.perfetto.is_some();
 
@@ -114,7 +117,6 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     let compared = arguments.also.has_kubernetes().then(|| compare(arguments, &scenario, &source, &outcome));
     let (comparison, extended) =
         compared.transpose()?.map_or((None, None), |(comparison, extended)| (Some(comparison), extended));
-    let writes_json = arguments.format == Format::Json || arguments.json.is_some();
     // Beside Kubernetes, the terminal has no room for the advice about Swarm.
     let is_read = comparison.is_none()
         || shows_whole_report(arguments, &outcome)
@@ -377,6 +379,7 @@ struct ProgressAndTrace {
     series: SeriesOptions,
     /// True if the facts about every task of a crash loop are needed afterwards.
     reads_each_task: bool,
+    prints_all_hashes: bool,
 }
 
 impl ProgressAndTrace {
@@ -417,6 +420,10 @@ impl RunObserver for ProgressAndTrace {
 
     fn slice_over(&mut self, simulation: &Simulation) {
         self.bar.slice_over(simulation);
+    }
+
+    fn needs_all_state_hashes(&self) -> bool {
+        self.prints_all_hashes
     }
 
     fn needs_capture(&self) -> bool {

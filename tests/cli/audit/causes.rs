@@ -154,9 +154,10 @@ services:
           If the tag of a release is missing, app is down for 3 to 6 s.
           The old task is gone before the update is rolled back.
           In a trial, it took 3 s: 2.2 s old task stopping, 0.4 s start.
-          failure_action: rollback and order: start-first, if it can run twice and no release migrates a database
+          order: start-first, if it can run twice
           no request fails
-    "#]].assert_eq(&rows(&audit, &["no-rollback", "slow-rollback"]));
+    "#]]
+    .assert_eq(&rows(&audit, &["no-rollback", "slow-rollback"]));
 }
 
 #[test]

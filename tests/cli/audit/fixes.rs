@@ -143,7 +143,8 @@ fn a_migration_or_a_scheduler_gets_no_second_task() {
 fn a_migration_is_not_restarted_without_end() {
     let migrate =
         "migrate: { image: app, deploy: { restart_policy: { condition: on-failure, max_attempts: 2 } } }";
-    let audit = audit_of_web("migration", "", migrate);
+    assert!(commands(&audit_of_web("migration", "", migrate)).iter().all(|line| !line.contains("s_migrate")));
+    let audit = audit_of_web("migration", "", &migrate.replace("on-failure", "any"));
     assert_has(&risk(&audit, "not-restarted", "s_migrate")["why_no_fix"], "a restart may repeat a migration");
 }
 

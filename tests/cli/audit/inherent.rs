@@ -17,7 +17,7 @@ fn one_node_and_a_service_with_data_take_one_line() {
         Fine: a cold start took about 7 s (3 seeds); services recover from a restart of docker; a registry
         outage adds no downtime to a node failure or cold start.
         Inherent in this setup: nothing runs while the only node is down; a bad release interrupts a service
-        with data (web).
+        with data or a cache (web).
         14 trials; pull and start times are assumed.
         --details shows all causes, commands and assumptions; --scenarios DIR writes the runs.
     "#]]
@@ -38,8 +38,8 @@ fn data_on_a_path_that_looks_shared_is_not_pinned() {
     let fixes: Vec<String> =
         of_data.map(|risk| format!("{} {}\n", risk["services"], risk["fix"]["text"])).collect();
     expect![[r#"
-        ["shop_single"] "order: stop-first"
         ["shop_local"] "pin it to the node that has its data"
+        ["shop_single"] "order: stop-first"
     "#]]
     .assert_eq(&fixes.concat());
     assert_has(&audit["based_on"]["caveats"][0], "shared by all nodes: /mnt/gluster and /mnt/nfs");

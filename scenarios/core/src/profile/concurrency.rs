@@ -4,10 +4,10 @@ use sim_core::model::{ServiceMode, ServiceSpec, Setup, UpdateOrder};
 
 use super::names::{
     MIGRATION_WORDS, SCHEDULER_WORDS, SERVER_WORDS, asks_for_route, has_socket, has_word, is_among, is_chore,
-    is_front, is_published, label_proxy, name_in_stack, store_word, word_of_program, words,
+    is_front, is_published, label_proxy, name_in_stack, runs_known_program, store_word, word_of_program,
+    words,
 };
 use super::{Surroundings, is_never_restarted};
-use crate::known_images;
 
 /// The ends of the names of variables and options that identify a member of a cluster, without their separators.
 const IDENTITY_SUFFIXES: [&str; 6] = ["nodeid", "brokerid", "serverid", "memberid", "myid", "nodename"];
@@ -21,8 +21,6 @@ pub(super) fn users(specs: &[&ServiceSpec], surroundings: &Surroundings, setup: 
     // `depends_on` also names migrations and the like.
     let dependent = stated.and_then(|stated| stated.dependent.clone()).filter(|_| !is_chore(present, setup));
     let container = &present.task.container;
-    let runs_default =
-        container.command.is_empty() && container.args.first().is_none_or(|word| word.starts_with('-'));
     let last_word = words(name_in_stack(present)).next_back().filter(|word| is_among(word, &SERVER_WORDS));
     if specs.iter().any(|spec| is_published(spec)) || stated.is_some_and(|stated| stated.listens) {
         Some(Clue::Port)
@@ -32,9 +30,7 @@ pub(super) fn users(specs: &[&ServiceSpec], surroundings: &Surroundings, setup: 
         Some(Clue::Requests)
     } else if let Some(caller) = surroundings.caller.clone().or(dependent) {
         Some(Clue::Caller(caller))
-    } else if is_front(present, setup)
-        || runs_default && known_images::of_reference(&container.image).is_some()
-    {
+    } else if is_front(present, setup) || runs_known_program(present) {
         Some(Clue::Server)
     } else if container
         .health

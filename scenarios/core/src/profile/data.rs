@@ -3,7 +3,7 @@ use reports::internal::{Clue, Data, MountUse, Statement, Trait};
 use sim_core::model::spec::{Mount, MountKind};
 use sim_core::model::{ServiceSpec, Setup};
 
-use super::names::{has_word, is_proxy, is_store, name_in_stack};
+use super::names::{has_word, is_proxy, is_store, name_in_stack, runs_known_program, setup_word};
 use crate::known_images;
 
 /// What one version of a service writes.
@@ -13,8 +13,11 @@ pub fn data_of(spec: &ServiceSpec, setup: &Setup) -> Trait<Data> {
     }
     let container = &spec.task.container;
     let known = known_images::of_reference(&container.image);
-    let is_declared = setup.extensions().data_of(&container.image).is_some_and(|data| !data.paths.is_empty())
-        || known.is_some_and(|known| known.keeps_data(spec));
+    let image_has_data =
+        setup.extensions().data_of(&container.image).is_some_and(|data| !data.paths.is_empty())
+            || known.is_some_and(|known| known.keeps_data(spec));
+    // A task such as `db-init` only uses the client in the image of a database.
+    let is_declared = image_has_data && (setup_word(spec).is_none() || runs_known_program(spec));
     // The log of a database or a broker can be its data.
     let holds_data = |mount: &&Mount| match MountUse::of(mount) {
         MountUse::Data => true,

@@ -2,7 +2,9 @@
 use reports::internal::{Answer, Clue, Data, Statement, Trait};
 use sim_core::model::{ServiceSpec, Setup};
 
-use super::names::{MIGRATION_WORDS, has_word, is_proxy, word_of_program};
+use super::names::{
+    MIGRATION_WORDS, has_store_image, has_word, is_proxy, runs_known_program, store_word, word_of_program,
+};
 use crate::docker::internal::unknown::may_have_placeholder;
 
 /// How the digest of a value begins in a dump.
@@ -27,6 +29,8 @@ const DATABASE_WORDS: [&str; 14] = [
     "connectionstrings",
 ];
 
+const OBSERVER_WORDS: [&str; 5] = ["exporter", "filebeat", "fluentd", "logspout", "promtail"];
+
 /// `store` is another service with data on one of its networks.
 pub(super) fn of(
     specs: &[&ServiceSpec],
@@ -47,9 +51,13 @@ pub(super) fn of(
             Answer::Unclear,
             if matches!(data.clue, Clue::Mount(_)) { data.clue.clone() } else { Clue::ImageKeepsData },
         )
+    } else if let Some(word) =
+        specs.iter().filter(|spec| has_store_image(spec)).find_map(|spec| store_word(spec))
+    {
+        Trait::new(Answer::Unclear, Clue::Word(word.to_owned()))
     } else if has_setting(|text| has_word(text, &DATABASE_WORDS)) {
         Trait::new(Answer::Unclear, Clue::NamesDatabase)
-    } else if let Some(store) = store {
+    } else if let Some(store) = store.filter(|_| !specs.iter().all(|spec| only_observes_or_forwards(spec))) {
         Trait::new(Answer::Unclear, Clue::NetworkOf(store))
     } else if has_setting(|text| {
         may_have_placeholder(text) || text.contains(DIGEST_START) || text.contains(HIDDEN_START)
@@ -58,6 +66,11 @@ pub(super) fn of(
     } else {
         Trait::new(Answer::No, Clue::Default)
     }
+}
+
+/// True for a known program, which names any database that it uses, and for one that exports metrics or ships logs.
+fn only_observes_or_forwards(spec: &ServiceSpec) -> bool {
+    runs_known_program(spec) || word_of_program(spec, &OBSERVER_WORDS).is_some()
 }
 
 /// The variables of a service, its command, and the names of its secrets and configs.

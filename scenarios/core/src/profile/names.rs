@@ -2,7 +2,7 @@
 use reports::internal::key_in_stack;
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::setup::{ProxySetup, image_name};
-use sim_core::model::{ServiceSpec, Setup};
+use sim_core::model::{RestartCondition, ServiceSpec, Setup};
 
 use crate::known_images;
 
@@ -91,6 +91,8 @@ pub(super) const SCHEDULER_WORDS: [&str; 13] = [
 /// Words in the names of services that prepare or maintain something, and answer no requests.
 const CHORE_WORDS: [&str; 9] =
     ["backup", "bootstrap", "certbot", "collectstatic", "cron", "exporter", "init", "seed", "setup"];
+/// Those of them that end once they have prepared something.
+const SETUP_WORDS: [&str; 5] = ["bootstrap", "collectstatic", "init", "seed", "setup"];
 /// Last words in the names of services that answer requests.
 pub(super) const SERVER_WORDS: [&str; 10] =
     ["api", "app", "backend", "fpm", "frontend", "gateway", "php", "server", "ui", "web"];
@@ -185,6 +187,21 @@ pub(crate) fn is_chore(spec: &ServiceSpec, setup: &Setup) -> bool {
     setup.images.natural_end(&spec.task.container).is_some_and(|exit| exit.code == 0)
         || words(name_in_stack(spec))
             .any(|word| is_among(word, &CHORE_WORDS) || is_among(word, &MIGRATION_WORDS))
+}
+
+/// The word in the name of a service that prepares something and then ends: it has no port, and is only restarted if it fails.
+pub(super) fn setup_word(spec: &ServiceSpec) -> Option<&str> {
+    let may_end = spec.task.restart.is_some_and(|policy| policy.condition != RestartCondition::Any);
+    let mut words = words(name_in_stack(spec)).filter(|_| may_end && !is_published(spec));
+    words.find(|word| is_among(word, &SETUP_WORDS) || is_among(word, &MIGRATION_WORDS))
+}
+
+/// True if a service runs the usual program of a known image.
+pub(super) fn runs_known_program(spec: &ServiceSpec) -> bool {
+    let container = &spec.task.container;
+    container.command.is_empty()
+        && container.args.first().is_none_or(|word| word.starts_with('-'))
+        && known_images::of_reference(&container.image).is_some()
 }
 
 /// The proxy that a service runs, if it reads the labels of services.

@@ -71,6 +71,9 @@ impl<'a> ScenarioRun<'a> {
     /// A run that has not started.
     pub fn new(scenario: &'a Scenario, options: RunOptions, observer: &'a mut dyn RunObserver) -> Self {
         let mut state = RunState::new(scenario, Arc::new(scenario.setup.clone()), scenario.seed, options);
+        if !observer.needs_all_state_hashes() {
+            state.hashed.retain(|time| *time == scenario.setup.until);
+        }
         if observer.needs_messages() {
             state.cluster.capture_messages();
         } else if observer.needs_capture() {

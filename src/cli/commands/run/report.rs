@@ -172,6 +172,7 @@ fn continued(scenario: &Scenario, end: SimTime, locale: Locale) -> (RunOutcome, 
     let page = Some(PageView::default());
     let series = longer.default_series().without_task_table();
     let mut observer = ProgressAndTrace {
+        prints_all_hashes: true,
         trace: None,
         raft: None,
         page,

@@ -68,6 +68,8 @@ pub(super) struct Event {
     pub(super) services: Vec<String>,
     /// How often those tasks fail.
     pub(super) failures: u64,
+    /// True if their nodes are drained for a moment instead.
+    pub(super) are_drained: bool,
     /// The nodes that take no new tasks meanwhile.
     pub(super) paused: Vec<String>,
     /// True if all registries are away meanwhile.
@@ -135,6 +137,9 @@ impl Event {
             Kind::Loss | Kind::ColdStart => actions.push(Action::Crash(self.hosts.clone())),
             Kind::EngineRestart => actions.push(Action::Stop(self.hosts.clone())),
             Kind::Drain => actions.extend(set_availability(model, &self.hosts, Availability::Drain)),
+            Kind::TaskFailures if self.are_drained => {
+                actions.extend(self.set_eligible_nodes(model, Availability::Drain))
+            }
             Kind::TaskFailures => actions
                 .extend(self.services.iter().flat_map(|name| task_names(model, name)).map(Action::KillTask)),
             Kind::Update => actions.extend(self.services.iter().cloned().map(Action::ForceUpdate)),
@@ -162,6 +167,13 @@ impl Event {
             | Kind::BrokenImage
             | Kind::MissingImage => Vec::new(),
         }
+    }
+
+    /// Sets the availability of all nodes that could take a task of its services.
+    pub(super) fn set_eligible_nodes(&self, model: &Model, availability: Availability) -> Vec<Action> {
+        let hosts: SortedSet<&String> =
+            self.services.iter().flat_map(|name| &model.services[name].eligible).collect();
+        set_availability(model, &Vec::from_iter(hosts.into_iter().cloned()), availability)
     }
 
     /// Starts its hosts or their engines again.
@@ -213,6 +225,12 @@ pub(super) fn all(model: &Model) -> Vec<Event> {
         grouped(judged.filter_map(|(name, service)| Some((service.lasting_attempts()?, name.clone()))))
     {
         events.push(Event { services, failures: attempts + 1, ..Event::of(Kind::TaskFailures) });
+    }
+    let moving_once =
+        model.services.iter().filter(|(_, service)| service.is_judged && service.moves_only_once());
+    let services: Vec<String> = moving_once.map(|(name, _)| name.clone()).collect();
+    if !services.is_empty() {
+        events.push(Event { services, failures: 2, are_drained: true, ..Event::of(Kind::TaskFailures) });
     }
     events
 }

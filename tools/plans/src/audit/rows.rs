@@ -19,6 +19,9 @@ use crate::findings::inherent::Outage;
 use crate::fixes::Fixer;
 use crate::trial::in_parallel;
 
+/// The most seconds of downtime for which a release that is rolled back is only a note.
+const QUICK_ROLLBACK: u64 = 30;
+
 /// The events that a row is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Family {
@@ -99,6 +102,22 @@ impl Row {
         self.services().iter().any(|(name, _)| model.services[*name].profile.data.value == Data::Lasting)
     }
 
+    /// True for a warning that most owners have chosen or can live with: the price of a pin, a release or a failover that no user notices,
+    /// and a further writer beside replicas that write anyway.
+    pub(super) fn is_minor(&self, model: &Model) -> bool {
+        let has_replicas = || self.services().iter().all(|(name, _)| model.services[*name].hosts.len() > 1);
+        self.level(model) == Level::Warning
+            && match self.harm() {
+                _ if self.cause == Cause::Tied => {
+                    self.rests_on_assumption || matches!(self.remedy, Remedy::Withheld(_))
+                }
+                Harm::TwoWriters => self.cause == Cause::StartFirst && has_replicas(),
+                Harm::Down(Length::Seconds(_)) => !self.is_noticed(model),
+                Harm::Down(_) | Harm::CrashLoop => self.family == Family::Release && !self.is_noticed(model),
+                Harm::Errors(_) | Harm::NoQuorum | Harm::DataLost | Harm::DataDamaged => false,
+            }
+    }
+
     /// Its severity. Problems are certain harm to data, and lasting outages that users notice.
     pub(super) fn level(&self, model: &Model) -> Level {
         // What a restart of the engine does depends on how fast programs stop, and on their exit codes.
@@ -114,6 +133,10 @@ impl Row {
             Harm::DataLost if self.cause == Cause::InContainer && !is_database => Level::Warning,
             Harm::DataLost | Harm::DataDamaged => Level::Problem,
             Harm::Down(Length::Seconds(_)) if !self.is_noticed(model) && self.without_registry.is_none() => {
+                Level::Note
+            }
+            // The owner has provided for a bad release, and it is over soon.
+            Harm::Down(Length::Seconds(..=QUICK_ROLLBACK)) if self.cause == Cause::SlowRollback => {
                 Level::Note
             }
             Harm::Errors(Length::Seconds(_)) => Level::Note,
@@ -147,8 +170,10 @@ pub(super) fn ranked(trials: &Trials<'_>, rows: Vec<Row>) -> Vec<Row> {
 struct Urgency {
     is_avoidable: bool,
     level: Level,
-    /// True for harm to data, unless that is the loss of data which need not last.
+    is_major: bool,
+    /// True for harm to data, unless a proxy loses its certificates.
     is_of_data: bool,
+    is_of_lasting_data: bool,
     /// True for an outage that users notice, or that lasts because the quorum is lost.
     is_major_outage: bool,
     is_single_fault: bool,
@@ -168,7 +193,10 @@ impl Urgency {
         Urgency {
             is_avoidable: row.inherent(model).is_none(),
             level: row.level(model),
-            is_of_data: harm.is_of_data() && (harm != Harm::DataLost || row.has_lasting_data(model)),
+            is_major: !row.is_minor(model),
+            is_of_data: harm.is_of_data()
+                && (harm != Harm::DataLost || !has_proxy || row.has_lasting_data(model)),
+            is_of_lasting_data: harm.is_of_data() && row.has_lasting_data(model),
             is_major_outage: is_noticed_outage || row.cause == Cause::NoQuorum && is_lasting,
             is_single_fault: row.family != Family::Registry,
             is_lasting,

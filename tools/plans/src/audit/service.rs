@@ -81,6 +81,14 @@ impl Service {
         .then_some(policy.max_attempts)
     }
 
+    /// True if its only attempt has a short window. That ends when a running task started, so it gives nothing back for a lost node.
+    pub(super) fn moves_only_once(&self) -> bool {
+        let policy = restart_policy(&self.spec.task);
+        policy.condition != RestartCondition::None
+            && policy.max_attempts == 1
+            && self.lasting_attempts().is_none()
+    }
+
     pub(super) fn starts_first(&self) -> bool {
         starts_first(&self.spec)
     }

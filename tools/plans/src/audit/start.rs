@@ -5,7 +5,7 @@ use std::sync::Arc;
 use scenarios::dump::internal::LocalEngine;
 use scenarios::dump::{Dump, DumpedNode, DumpedService, DumpedTask, Values};
 use scenarios::edit::yaml;
-use scenarios::known_images::ImagesFile;
+use scenarios::known_images::{self, ImagesFile};
 use scenarios::profile::Statements;
 use scenarios::sites::SiteHints;
 use scenarios::{Scenario, ScenarioOptions};
@@ -294,6 +294,13 @@ fn races_with_exits(setup: &Setup, spec: &ServiceSpec) -> bool {
 fn broken_entry(entry: &Map<String, Value>, exit_time: SimDuration) -> Value {
     let seconds = exit_time.as_millis().div_ceil(1_000);
     let mut broken = json!({ "cached": "none", "exit": { "code": 1, "after": format!("{seconds}s") } });
+    let known = entry
+        .get("like")
+        .and_then(Value::as_str)
+        .and_then(|like| known_images::all().iter().find(|known| known.name() == like));
+    if let Some(check) = known.and_then(|known| known.own_health_check()) {
+        broken["health"] = check.clone();
+    }
     for key in ["health", "pull"].into_iter().filter(|key| entry.contains_key(*key)) {
         broken[key] = entry[key].clone();
     }

@@ -29,7 +29,7 @@ pub(super) fn audit(trials: &Trials<'_>, cases: &[Case], rows: &[Row], fix_trial
     let printable = |text: &String| plain(&model.input.unknown.show(text));
     let may_hang: Vec<String> = never_released(trials).into_iter().cloned().collect();
     let repetitions: usize = trials.repetitions.values().map(Vec::len).sum();
-    let (warnings, further_trials) = super::warnings::risks(model);
+    let (warnings, further_trials) = super::warnings::risks(model, rows);
     let forks =
         trials.events.len() + repetitions + fix_trials + further_trials + usize::from(!may_hang.is_empty());
     let mut risks = ordered_risks(trials, rows, may_hang, warnings);
@@ -221,6 +221,7 @@ fn risk(trials: &Trials<'_>, row: &Row, number: usize, earlier: &mut EarlierFixe
         is_of_data: row.harm().is_of_data(),
         is_inherent: row.inherent(model).is_some(),
         inherent: row.inherent(model),
+        is_minor: row.is_minor(model),
         at: None,
         is_accepted: row.is_accepted,
         is_noticed: row.is_noticed(model),

@@ -10,7 +10,7 @@ use sim_core::internal::measure::user_outages;
 use sim_core::internal::obstacles::{ObstacleKind, Obstacles, UpdateOutcome, UpdateRecord};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::{EntryCheck, Origin};
-use sim_core::model::{ServiceId, TaskState, TrafficId};
+use sim_core::model::{Availability, ServiceId, TaskState, TrafficId};
 use sim_core::traffic::Counts;
 use trials::internal::{
     Action, Base, FINAL_WINDOW, Impact, LONG_PATIENCE, PATIENCE, Trial, Users, through_nodes,
@@ -137,11 +137,16 @@ pub(super) fn run(model: &Model, base: &Base, event: &Event) -> Outcome {
     if event.has_users() && run.trial.cluster().simulation().view().setup().expects_traffic {
         run.start_users(event);
     }
-    run.apply(event.actions(model));
-    for _ in 1..event.failures {
-        // A service that does not come back shows that in the end.
-        _ = run.trial.wait();
+    for round in 0..event.failures.max(1) {
+        if round > 0 {
+            // A service that does not come back shows that in the end.
+            _ = run.trial.wait();
+        }
         run.apply(event.actions(model));
+        if event.are_drained {
+            run.trial.run_for(ENGINE_PAUSE);
+            run.apply(event.set_eligible_nodes(model, Availability::Active));
+        }
     }
     if event.kind.is_restart() {
         run.trial.run_for(if event.kind == Kind::ColdStart { POWER_OFF_TIME } else { ENGINE_PAUSE });

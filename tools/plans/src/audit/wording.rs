@@ -111,7 +111,10 @@ impl<'a> Wording<'a> {
         }
         if has(Kind::TaskFailures, false) {
             let failures = events.iter().map(|event| event.failures).max().unwrap_or_default();
-            parts.push(format!("each task fails {failures} times in separate incidents"));
+            parts.push(match events.iter().all(|event| event.are_drained) {
+                true => "each task has to leave its node twice".to_owned(),
+                false => format!("each task fails {failures} times in separate incidents"),
+            });
         }
         if has(Kind::Update, false) && (names_no_host || self.row.cause == Cause::InContainer) {
             let is_forced = events.iter().all(|event| event.kind != Kind::Update || !event.paused.is_empty());

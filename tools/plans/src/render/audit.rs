@@ -81,7 +81,8 @@ pub(super) fn document(audit: &Audit, medium: Medium<'_>) -> Document {
         let rows = counted((shown - detailed) as u64, "row");
         blocks.push(Block::plain(format!("The details of {rows} did not fit.")));
     }
-    blocks.extend(single_node(audit).map(Block::plain));
+    blocks.extend(tied_to_nodes(audit, shown).filter(|_| remarks != Remarks::None).map(Block::plain));
+    blocks.extend(single_node(audit, shown).map(Block::plain));
     if !audit.fine.is_empty() && remarks != Remarks::None {
         let is_of_client =
             |risk: &Risk| [image_of_client::KIND.code, path_of_client::KIND.code].contains(&risk.code);
@@ -115,18 +116,40 @@ fn sites(audit: &Audit, medium: Medium<'_>) -> Vec<String> {
     sentences
 }
 
+/// One sentence for the rows about pinned services that are not shown. None if there are none.
+fn tied_to_nodes(audit: &Audit, shown: usize) -> Option<String> {
+    let hidden = audit
+        .risks
+        .iter()
+        .skip(shown)
+        .filter(|risk| is_actionable(risk) && risk.code == risks::TIED_TO_NODE.code);
+    let services: SortedSet<&String> = hidden.flat_map(|risk| &risk.services).collect();
+    let names = plain(&Names(audit.stack.as_deref()).any(services)?);
+    Some(format!("Down with their node, unless another one meets their constraints: {names}."))
+}
+
 /// The line about the rows that a single node does not have. None if the user has named a cluster.
-fn single_node(audit: &Audit) -> Option<String> {
+fn single_node(audit: &Audit, shown: usize) -> Option<String> {
     let result = match audit.single_node.as_ref()? {
         SingleNode::TooSmall => "The stack needs several nodes".to_owned(),
         SingleNode::Without(gone) if gone.is_empty() => "The same holds on a single node".to_owned(),
-        SingleNode::Without(gone) if gone.len() == actionable_count(audit) && gone.len() > 1 => {
-            "No row applies to a single node".to_owned()
-        }
         SingleNode::Without(gone) => {
-            let numbers: Vec<String> = gone.iter().map(|index| (index + 1).to_string()).collect();
-            let (rows, verb) = if gone.len() == 1 { ("Row", "does") } else { ("Rows", "do") };
-            format!("{rows} {} {verb} not apply to a single node", full_list(&numbers))
+            let numbers: Vec<String> =
+                gone.iter().filter(|index| **index < shown).map(|index| (index + 1).to_string()).collect();
+            let (rows, verb) = match numbers.len() {
+                0 => ("only rows of --details".to_owned(), "vanish"),
+                1 => (format!("row {}", numbers[0]), "vanishes"),
+                _ => (format!("rows {}", full_list(&numbers)), "vanish"),
+            };
+            let is_outage = |index: &usize| {
+                audit.risks[*index].cases.iter().any(|case| case.event == "loss" && case.harm == "down")
+            };
+            let price = if gone.iter().filter(|index| **index < shown).any(is_outage) {
+                ", whose loss stops everything"
+            } else {
+                ""
+            };
+            format!("On a single node{price}, {rows} {verb}")
         }
     };
     Some(format!("{result}. State your nodes with --managers and --workers."))
@@ -199,7 +222,9 @@ fn inherent(audit: &Audit) -> Option<String> {
         let names = plain(&Names(audit.stack.as_deref()).any(services).unwrap_or_default());
         parts.push(match kind {
             Inherent::OnlyNode => "nothing runs while the only node is down".to_owned(),
-            Inherent::ReleaseWithData => format!("a bad release interrupts a service with data ({names})"),
+            Inherent::ReleaseWithData => {
+                format!("a bad release interrupts a service with data or a cache ({names})")
+            }
             Inherent::LostCache => format!("what is taken for a cache starts empty ({names})"),
             Inherent::LostReplica => format!("some requests fail until a lost replica is noticed ({names})"),
         });
@@ -218,13 +243,19 @@ pub(super) fn screen(audit: &Audit) -> Document {
     let fits = |explained, shown, remarks| {
         terminal::text(&version(explained, shown, remarks).blocks).to_string().lines().count() < SCREEN_LINES
     };
-    let required = problems.max(all.min(3));
+    // Minor warnings and notes only get rows if there is nothing worse.
+    let listed =
+        match audit.risks[..all].iter().filter(|risk| risk.level > Level::Note && !risk.is_minor).count() {
+            0 => all,
+            worse => worse,
+        };
+    let required = problems.max(listed.min(3));
     let fitting = [Remarks::All, Remarks::Results]
         .into_iter()
         .find(|remarks| required == 0 || fits(required, required, *remarks));
     let remarks = fitting.unwrap_or(Remarks::None);
     // Free lines go to showing more rows, and then to explaining those.
-    let shown = required + (required + 1..=all).take_while(|more| fits(required, *more, remarks)).count();
+    let shown = required + (required + 1..=listed).take_while(|more| fits(required, *more, remarks)).count();
     let explained = required + (required + 1..=shown).take_while(|more| fits(*more, shown, remarks)).count();
     let rest = match remarks {
         Remarks::All if shown == all => "all causes, commands and assumptions",

@@ -94,6 +94,7 @@ impl DeployingNodeTrial {
             (true, true) => None,
         };
         let results: Vec<String> = rejected.into_iter().chain(end).collect();
-        (!results.is_empty()).then(|| format!("In a trial of that, {}.", results.join(", and ")))
+        (!results.is_empty())
+            .then(|| format!("In a trial in which only that node had it, {}.", results.join(", and ")))
     }
 }

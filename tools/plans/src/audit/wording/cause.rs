@@ -1,9 +1,10 @@
 //! The sentences about the cause of a row, and about where its time went.
+use docker_commands::internal::unknown::may_have_placeholder;
 use reports::{counted, plural};
 use sim_core::internal::obstacles::{Obstacle, ObstacleKind, PlacementFilter, UpdateReaction};
 use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::fact::NeedReaction;
-use sim_core::model::{Failure, OomScope};
+use sim_core::model::{Failure, OomScope, ServiceMode};
 
 use super::{Wording, range};
 use crate::audit::events::{Event, Kind};
@@ -11,8 +12,9 @@ use crate::audit::harm::{Case, Cause, Length, Proof};
 use crate::audit::model::Service;
 use crate::audit::rows::Family;
 use crate::audit::seeds::Frequency;
+use crate::specs::has_check;
 use crate::trial::Cause as RequestCause;
-use crate::words::{grouped, list, memory, obstacle_name, span, time_spent};
+use crate::words::{distinct, grouped, list, memory, obstacle_name, span, time_spent};
 
 /// By how many seconds requests may fail for longer than a service is down, before that is worth a sentence.
 const FAILING_MARGIN: u64 = 3;
@@ -28,6 +30,7 @@ impl Wording<'_> {
         text.push_str(&self.assumption());
         text.push('.');
         text.extend(self.remark_on_attempts());
+        text.extend(self.remark_on_common_data());
         text.extend(self.remark_on_time());
         if ends_by_itself {
             text.push_str(&self.remarks_on_length());
@@ -40,6 +43,34 @@ impl Wording<'_> {
         let is_covered = self.row.cause == Cause::NotRestarted && self.row.family != Family::TaskFailures;
         let limited = self.services_where(|service| is_covered && service.lasting_attempts().is_some());
         Some(format!(" Also, separate incidents use up the max_attempts of {}.", self.names.any(limited)?))
+    }
+
+    /// A sentence on the services that mount the same local data as one of this row. It begins with a space.
+    fn remark_on_common_data(&self) -> Option<String> {
+        if !matches!(self.row.cause, Cause::LocalVolume | Cause::HostPath) {
+            return None;
+        }
+        let users_of = |place: &str| {
+            let mounts_it = |service: &Service| {
+                service.spec.task.container.mounts.iter().any(|mount| mount.source == place)
+            };
+            let others = self
+                .model
+                .services
+                .iter()
+                .filter(|(_, service)| service.spec.mode != ServiceMode::Global && mounts_it(service));
+            others.map(|(name, _)| name).collect::<Vec<_>>()
+        };
+        let (place, users) = self
+            .services
+            .iter()
+            .map(|(_, case)| (&case.place, users_of(&case.place)))
+            .find(|(_, users)| users.len() > 1)?;
+        Some(format!(
+            " {} share {} only on one node, so they need the same pin.",
+            self.names.list(&users),
+            self.names.of(place)
+        ))
     }
 
     /// Sentences on the services that suffer only with some seeds, and on needs that are assumed. Each begins with a space.
@@ -69,15 +100,23 @@ impl Wording<'_> {
     fn cause_clause(&self) -> String {
         let pronoun = self.inflect("it", "them");
         let possessive = self.inflect("Its", "Their");
-        let place = |noun: &str| match self.services.as_slice() {
-            [(_, case)] => format!("Its {noun} {} is", self.names.of(&case.place)),
-            _ => format!("Their {noun}s are"),
+        let places = distinct(self.services.iter().map(|(_, case)| self.names.of(&case.place)));
+        let place = |noun: &str| match places.as_slice() {
+            [place] => format!("{possessive} {noun} {place} is"),
+            places => format!("Their {noun}s {} are", list(places)),
         };
         let event = self.event();
         let together = if event.zone.is_some() { "in that zone" } else { "on one node" };
         match self.row.cause {
             Cause::LocalVolume => {
                 format!("{} local, and nothing keeps {pronoun} on that node", place("volume"))
+            }
+            // A variable at the beginning of a source can also make it the name of a volume.
+            Cause::HostPath if places.iter().any(|place| may_have_placeholder(place)) => {
+                format!(
+                    "{} assumed to be on the host, and nothing keeps {pronoun} on that node",
+                    place("folder")
+                )
             }
             Cause::HostPath => {
                 format!("{} on the host, and nothing keeps {pronoun} on that node", place("folder"))
@@ -122,7 +161,7 @@ impl Wording<'_> {
             }
             Cause::NotRestarted if self.row.family == Family::TaskFailures => {
                 format!(
-                    "{possessive} restart_policy counts each lost node against max_attempts, and only an update, a new leader or the end of a window gives attempts back"
+                    "{possessive} restart_policy counts each replaced task against max_attempts, and time gives no such attempt back"
                 )
             }
             Cause::NotRestarted => {
@@ -318,6 +357,14 @@ impl Wording<'_> {
 
     /// What a cause rests on in an assumed cluster, in parentheses.
     fn assumption(&self) -> String {
+        // With start-first, a check of the image would keep the old task.
+        let may_have_own_check = |service: &Service| {
+            let image = &service.spec.task.container.image;
+            service.starts_first()
+                && !has_check(&self.model.setup, &service.spec)
+                && service.spec.task.container.health.is_none()
+                && !self.model.start.known_images.contains(image)
+        };
         let moves = matches!(self.row.cause, Cause::LocalVolume | Cause::HostPath | Cause::HostPort);
         if self.services.iter().any(|(name, _)| self.model.input.uncertain.contains(*name)) {
             " (assumed, as the replicas are unknown)".to_owned()
@@ -325,6 +372,8 @@ impl Wording<'_> {
             " (assumed: no other node has the label)".to_owned()
         } else if self.row.rests_on_assumption {
             " (on the assumed nodes)".to_owned()
+        } else if self.event().kind == Kind::BrokenImage && self.members().any(may_have_own_check) {
+            " (assumed: the image has no HEALTHCHECK)".to_owned()
         } else if self.model.is_assumed
             && !self.model.input.has_stated_nodes
             && moves

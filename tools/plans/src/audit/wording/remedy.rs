@@ -109,6 +109,9 @@ impl Wording<'_> {
                 };
                 format!("{}{remark}{and_pin}", list(&settings))
             }
+            Remedy::RollbackStartFirst if self.members().all(Service::rolls_back) => {
+                format!("order: start-first, if {pronoun} can run twice")
+            }
             Remedy::Rollback if migrate_nothing => "failure_action: rollback".to_owned(),
             Remedy::RollbackStartFirst if migrate_nothing => {
                 format!("failure_action: rollback and order: start-first, if {pronoun} can run twice")
@@ -302,6 +305,9 @@ impl Wording<'_> {
             }
             Remedy::Withheld(Reason::MayMigrateData) => format!("No fix tried: {}", no_rollback()),
             Remedy::Withheld(Reason::IsMigration) => format!("No fix tried: a restart may repeat a migration, as {}.", self.evidence(DataRisk::Repetition).0),
+            Remedy::Withheld(Reason::DataPerReplica) if self.row.cause == Cause::NotRestarted => {
+                "No fix tried: a restarted replica could start without its data. Pin the data first, and then change restart_policy.".to_owned()
+            }
             Remedy::Withheld(Reason::DataPerReplica) if self.row.cause != Cause::SharedByReplicas => {
                 "No fix tried: Swarm cannot pin single replicas. If they need the same files, merge these and keep one pinned replica. Otherwise give each a pinned service and a volume of its own.".to_owned()
             }

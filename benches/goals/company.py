@@ -1,0 +1,151 @@
+"""Compares the CPU time of each command in two builds, on the stacks of two companies.
+
+python3 benches/goals/company.py OLD_PROGRAM NEW_PROGRAM [--scale N] [WORD...]
+
+Scale 1 is 40 services on 15 nodes, and scale 10 is 400 on 123. `site` has its applications behind Traefik. `chain` has
+no proxy: its applications call each other in chains of four, and end at a queue with workers.
+"""
+
+from __future__ import annotations
+
+import argparse
+import json
+import subprocess
+import tempfile
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+from in_turns import cpu_time_of_children
+
+Json = dict[str, Any]
+
+# Each command, and by how many times it is meant to be faster than in version 0.5.0.
+GOALS = {
+    "run scenario.yaml": 3,
+    "why scenario.yaml co_app0": 3,
+    "plan -c new.yml --was stack.yml": 3,
+    "audit stack.yml": 2,
+    "size stack.yml": 5,
+    "run stack.yml --mtbf 30d": 5,
+    "storm stack.yml": 8,
+    "survive stack.yml": 20,
+}
+MANAGERS = ["manager-1", "manager-2", "manager-3"]
+
+
+def application(number: int, tag: int, networks: list[str], environment: Json) -> Json:
+    deploy = {
+        "replicas": 2,
+        "resources": {"reservations": {"cpus": "0.25", "memory": "512m"}},
+        "update_config": {"order": "start-first", "failure_action": "rollback"},
+    }
+    check = {"test": ["CMD", "wget", "-qO-", "localhost:8000"], "interval": "10s"}
+    image = f"co/app{number}:{tag}"
+    return {"image": image, "environment": environment, "healthcheck": check, "networks": networks, "deploy": deploy}
+
+
+def pinned_store(number: int, image: str, path: str) -> Json:
+    return {
+        "image": image,
+        "environment": {"POSTGRES_PASSWORD": "example"},
+        "volumes": [f"data{number}:{path}"],
+        "networks": ["inner"],
+        "deploy": {"placement": {"constraints": [f"node.hostname == worker-{12 * number + 1}"]}},
+    }
+
+
+def site(scale: int, changed: int) -> Json:
+    flags = ["--providers.swarm.exposedByDefault=false", "--providers.swarm.network=co_edge"]
+    services: Json = {
+        "proxy": {
+            "image": "traefik:v3.6",
+            "command": [*flags, "--entrypoints.web.address=:80"],
+            "ports": ["80:80"],
+            "volumes": ["/var/run/docker.sock:/var/run/docker.sock:ro"],
+            "networks": ["edge"],
+            "deploy": {"mode": "global", "placement": {"constraints": ["node.role == manager"]}},
+        }
+    }
+    for n in range(scale):
+        services[f"db{n}"] = pinned_store(n, "postgres:16.4", "/var/lib/postgresql/data")
+        every_five_minutes = {"restart_policy": {"condition": "any", "delay": "5m"}}
+        services[f"cron{n}"] = {"image": "alpine:3.20", "command": "sleep 20", "deploy": every_five_minutes}
+    for n in range(38 * scale - 1):
+        services[f"app{n}"] = application(n, 1 + (n < changed), ["edge", "inner"], {"DB_HOST": f"db{n % scale}"})
+        services[f"app{n}"]["deploy"]["labels"] = [
+            "traefik.enable=true",
+            f"traefik.http.routers.app{n}.rule=Host(`app{n}.example`)",
+            f"traefik.http.services.app{n}.loadbalancer.server.port=8000",
+        ]
+    return services
+
+
+def chain(scale: int, changed: int) -> Json:
+    services: Json = {f"queue{n}": pinned_store(n, "redis:7", "/data") for n in range(scale)}
+    for n in range(39 * scale):
+        is_worker = n >= 32 * scale
+        needed = f"redis://queue{n % scale}:6379" if is_worker or n % 4 == 3 else f"http://app{n + 1}:8000"
+        services[f"app{n}"] = application(n, 1 + (n < changed), ["inner"], {"NEXT_URL": needed})
+        if not is_worker and n % 4 == 0:
+            services[f"app{n}"]["ports"] = [f"{8000 + n}:8000"]
+    return services
+
+
+def write(folder: Path, load: Callable[[int, int], Json], scale: int) -> None:
+    subnets = {"edge": "10.40.0.0/16", "inner": "10.41.0.0/16"}
+    for name, changed in [("stack.yml", 0), ("new.yml", 3)]:
+        stack = {
+            "x-swarm-sim": {"name": "co", "managers": 3, "workers": 12 * scale, "cpus": 8, "memory": "16g"},
+            "networks": {name: {"ipam": {"config": [{"subnet": subnet}]}} for name, subnet in subnets.items()},
+            "volumes": {f"data{n}": {} for n in range(scale)},
+            "services": load(scale, changed),
+        }
+        (folder / name).write_text(json.dumps(stack, indent=2))
+    targets = [{"to": "co_proxy:80", "host": f"app{n}.example"} for n in range(10 * scale)]
+    if load is chain:
+        targets = [{"to": f"co_app{n}:{8000 + n}"} for n in range(0, 32 * scale, 4)]
+    users = {"through": MANAGERS, "rate": "10/s", "for": "210s"}
+    timeline = [
+        {"at": "0s", "docker": "stack deploy -c stack.yml co"},
+        *({"at": "60s", "traffic": {"name": f"users{n}", **to, **users}} for n, to in enumerate(targets)),
+        {"at": "90s", "fault": {"crash": "worker-2"}},
+        {"at": "180s", "docker": "service update --image co/app0:2 co_app0"},
+    ]
+    scenario = {
+        "name": "company",
+        "cluster": {"managers": 3, "workers": 12 * scale},
+        "images": {"traefik": {"proxy": "traefik"}},
+        "timeline": timeline,
+        "until": "300s",
+    }
+    (folder / "scenario.yaml").write_text(json.dumps(scenario, indent=2))
+
+
+def cpu_time(program: Path, command: str, folder: Path) -> float:
+    start = cpu_time_of_children()
+    ended = subprocess.run([program, *command.split()], cwd=folder, capture_output=True, check=False)
+    if ended.returncode > 1:
+        raise RuntimeError(f"{command} ended with {ended.returncode}:\n{ended.stderr.decode()}")
+    return cpu_time_of_children() - start
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("programs", nargs=2, type=Path)
+    parser.add_argument("--scale", type=int, default=1)
+    parser.add_argument("words", nargs="*", help="only the rows that have all of these")
+    arguments = parser.parse_intermixed_args()
+    print(f"{'':40}{'old':>10}{'new':>10}{'faster':>8}{'goal':>6}")
+    for load in (site, chain):
+        for command, goal in GOALS.items():
+            row = f"{load.__name__}: {command}"
+            if all(word in row for word in arguments.words):
+                with tempfile.TemporaryDirectory() as name:
+                    write(Path(name), load, arguments.scale)
+                    old, new = (cpu_time(program.resolve(), command, Path(name)) for program in arguments.programs)
+                print(f"{row:40}{old:8.2f} s{new:8.2f} s{old / new:8.1f}{goal:6}", flush=True)
+
+
+if __name__ == "__main__":
+    main()
