@@ -122,21 +122,16 @@ fn a_path_that_looks_shared_loses_no_data_in_any_command() {
 
 #[test]
 fn the_worst_case_is_on_the_leader_whatever_the_services_are_called() {
-    let stack =
-        "services: { admin: { image: 'shop/admin:1' }, web: { image: 'shop/web:1', ports: ['80:80'] } }";
+    let stack = "services: { admin: { image: 'shop/admin:1', ports: ['81:80'] }, web: { image: 'shop/web:1', ports: ['80:80'] } }";
     let folder = home("leader", &[("a.yml", stack), ("z.yml", &stack.replace("{ admin:", "{ worker:"))]);
     let lines = ["audit a.yml --workers 5", "audit z.yml --workers 5", "compare a.yml z.yml --seeds 0..6"];
     expect![[r#"
         $ audit a.yml --workers 5 (exit 1)
-        2 WARNING If the node of web fails or is drained, it is down for 2 to 61 s
-        In a trial that lost the leader, it took 61 s: 26.2 s without a leader, 28.2 s until the loss was noticed, 5.0 s restart delay, 1.1 s image pull, 0.5 s start
+        In a trial that lost the leader, admin took 61 s: 26.2 s without a leader, 28.2 s until the loss was noticed, 5.0 s restart delay, 1.1 s image pull, 0.5 s start
         Trials without an election took 2 to 17 s
-        4 WARNING If the node of admin fails or is drained, it is down for 2 to 61 s
         $ audit z.yml --workers 5 (exit 1)
-        2 WARNING If the node of web fails or is drained, it is down for 2 to 61 s
-        In a trial that lost the leader, it took 61 s: 26.2 s without a leader, 28.2 s until the loss was noticed, 5.0 s restart delay, 1.1 s image pull, 0.5 s start
+        In a trial that lost the leader, web took 61 s: 26.2 s without a leader, 28.2 s until the loss was noticed, 5.0 s restart delay, 1.1 s image pull, 0.5 s start
         Trials without an election took 2 to 17 s
-        4 WARNING If the node of worker fails or is drained, it is down for 2 to 61 s
         $ compare a.yml z.yml --seeds 0..6 (exit 0)
         The loss of each host was tried with 5 placements: the services in common are down about equally long
     "#]]
@@ -367,10 +362,9 @@ fn an_audit_names_the_faults_that_only_a_storm_tries() {
 #[test]
 fn a_health_check_keeps_requests_from_a_replica_that_is_starting() {
     let stack = "services: { ui: { image: 'kibana:8.15.0', ports: ['5601:5601'], deploy: { replicas: 2 } } }";
-    let words = ["requests to it fail", "before it listens", "Fix: a health check", "this fix: some"];
+    let words = ["before it listens", "Fix: a health check", "this fix: some"];
     expect![[r#"
-        $ audit s.yml --workers 0 (exit 1)
-        2 NOTE If a node of ui fails or is drained, some requests to it fail for 29 to 91 s
+        $ audit s.yml --workers 0 --details (exit 1)
         Requests go to a lost task for a while, and to a new one before it listens
         Fix: a health check that succeeds when the program answers
         In a trial with this fix: some requests fail for about 3 s, instead of for about 91 s

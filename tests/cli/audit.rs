@@ -184,7 +184,7 @@ volumes:
     }
     assert_eq!(risk(&audit, "data-in-container", "s_cache")["inherent"], true);
     assert_has(&risk(&audit, "host-path", "s_files")["text"], "unless the path is shared");
-    assert_has(&risk(&audit, "single-replica", "s_shared")["why_no_fix"], "it has data");
+    assert_has(&risk(&audit, "single-replica", "s_shared")["why_no_fix"], "it can write to the volume s_nfs");
 }
 
 #[test]

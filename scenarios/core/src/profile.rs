@@ -110,7 +110,10 @@ fn surroundings(services: &[&ServiceCreate], setup: &Setup) -> SortedMap<String,
     }
     let mut stores: SortedMap<&String, SortedSet<&String>> = SortedMap::new();
     for ServiceCreate { spec, networks, .. } in services {
-        if data_of(spec, setup).value.matters() && !names::is_proxy(spec, setup) {
+        // Nothing else writes to the data of a proxy, or of a known program such as Grafana.
+        let is_private =
+            names::is_proxy(spec, setup) || names::runs_known_program(spec) && !names::is_store(spec);
+        if data_of(spec, setup).value.matters() && !is_private {
             for attachment in networks {
                 stores.entry(&attachment.network).or_default().insert(&spec.annotations.name);
             }

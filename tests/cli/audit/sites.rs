@@ -52,10 +52,10 @@ fn the_next_audit_keeps_the_pin_of_a_port_in_host_mode() {
           failure_action: rollback, unless releases migrate a database, and pin it to its node (run the commands of row 1 first)
     "#]].assert_eq(&rows(&audit_of("edge", EDGE)));
     expect![[r#"
-        problem: If a release is bad, web is down until an operator intervenes.
-          failure_action: rollback, unless releases migrate a database
         problem: If the node of web fails or is drained, it is down until the node is back.
           No fix tried: users do not follow a port in host mode to another node. Use the routing mesh, or a load balancer that checks all nodes (`load_balancer: true` under `x-swarm-sim`).
+        problem: If a release is bad, web is down until an operator intervenes.
+          failure_action: rollback, unless releases migrate a database
     "#]].assert_eq(&rows(&audit_of("pinned", EDGE_PINNED)));
 }
 
@@ -75,10 +75,10 @@ fn a_stated_load_balancer_follows_a_port_in_host_mode() {
 #[test]
 fn a_promotion_pins_a_port_in_host_mode() {
     expect![[r#"
-        problem: If a release is bad, web is down until an operator intervenes.
-          failure_action: rollback, unless releases migrate a database
         problem: If the node of web fails or is drained, it is down until the node is back.
           No fix tried: users do not follow a port in host mode to another node. Use the routing mesh, or a load balancer that checks all nodes (`load_balancer: true` under `x-swarm-sim`).
+        problem: If a release is bad, web is down until an operator intervenes.
+          failure_action: rollback, unless releases migrate a database
         warning: If the manager fails, the swarm has no quorum until it is back.
           pin web, which could then move, and promote 2 workers
     "#]]
@@ -117,10 +117,10 @@ fn an_update_that_must_not_roll_back_is_paused() {
 #[test]
 fn the_application_behind_nginx_has_users() {
     expect![[r#"
-        problem: If a release is bad, app is down until an operator intervenes.
-          a health check and order: start-first, if it can run twice
         problem: If the node of db fails or is drained, it is down until the node is back.
           No fix tried: it has data, so a second task needs replication in the program itself.
+        problem: If a release is bad, app is down until an operator intervenes.
+          a health check and order: start-first, if it can run twice
         warning: If the node of app fails or is drained, it is down for 2 to 61 s.
           replicas: 2, if it can run twice
     "#]]
@@ -160,21 +160,21 @@ fn closing_remarks_make_room_for_problems() {
                     Its restart_policy gives up, so the task is not replaced. front depends on it.
                     Fix: restart_policy.condition: any, which restarts it. In a trial with this fix: down
                     for about 60 s, instead of until an operator intervenes.
-         2 PROBLEM  If all hosts restart, app is down until an operator intervenes.
+         2 PROBLEM  If the node of db fails or is drained, it is down until the node is back.
+                    Only that node satisfies node.hostname == store. app depends on it.
+                    No fix tried: it has data, so a second task needs replication in the program itself. To
+                    live with it: --accept db:tied-to-node.
+         3 PROBLEM  If all hosts restart, app is down until an operator intervenes.
                     Its restart_policy gives up, so the task is not replaced. front depends on it.
                     Fix: restart_policy.condition: any, which restarts it. In a trial with this fix: it
                     comes back after the restart.
-         3 PROBLEM  If a release is bad, app is down until an operator intervenes.
+         4 PROBLEM  If a release is bad, app is down until an operator intervenes.
                     The update stops old tasks, and nothing rolls it back. front depends on it.
                     No fix tried: a rollback is not advised, as a release may migrate data: it has a setting
                     that names a database. Try releases on a copy. If that is safe, write `x-swarm-sim:
                     {migrates: false}` in the service. To live with it: --accept app:no-rollback.
-         4 PROBLEM  If the node of db fails or is drained, it is down until the node is back.
-                    Only that node satisfies node.hostname == store. app depends on it.
-                    No fix tried: it has data, so a second task needs replication in the program itself. To
-                    live with it: --accept db:tied-to-node.
 
-        On a single node, whose loss stops everything, row 4 vanishes. State your nodes with --managers and
+        On a single node, whose loss stops everything, row 2 vanishes. State your nodes with --managers and
         --workers.
         Fine: the loss of any other node; a new leader is elected in 12 to 26 s (5 seeds); a registry outage
         adds no downtime to a node failure; a bad release of front.

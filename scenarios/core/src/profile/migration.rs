@@ -3,7 +3,8 @@ use reports::internal::{Answer, Clue, Data, Statement, Trait};
 use sim_core::model::{ServiceSpec, Setup};
 
 use super::names::{
-    MIGRATION_WORDS, has_store_image, has_word, is_proxy, runs_known_program, store_word, word_of_program,
+    MIGRATION_WORDS, has_socket, has_store_image, has_word, is_proxy, runs_known_program, store_word,
+    word_of_program,
 };
 use crate::docker::internal::unknown::may_have_placeholder;
 
@@ -68,9 +69,9 @@ pub(super) fn of(
     }
 }
 
-/// True for a known program, which names any database that it uses, and for one that exports metrics or ships logs.
+/// True for a known program, which names any database that it uses, and for one that exports metrics, ships logs or watches docker.
 fn only_observes_or_forwards(spec: &ServiceSpec) -> bool {
-    runs_known_program(spec) || word_of_program(spec, &OBSERVER_WORDS).is_some()
+    runs_known_program(spec) || has_socket(spec) || word_of_program(spec, &OBSERVER_WORDS).is_some()
 }
 
 /// The variables of a service, its command, and the names of its secrets and configs.

@@ -13,7 +13,7 @@ use super::fix::Fix;
 use super::harm::{self, Case, Cause, Harm, Length};
 use super::model::{Host, Model, Service};
 use super::remedy::{PLACEHOLDER_CHECK, TRIED_CHECK};
-use super::rows::{self, Row};
+use super::rows::{self, Family, Row};
 use super::trial::{self, Outcome};
 use super::wording::{self, Wording};
 use super::{Audit, Risk, RiskCase, RiskFix, Trials, scenario};
@@ -222,6 +222,8 @@ fn risk(trials: &Trials<'_>, row: &Row, number: usize, earlier: &mut EarlierFixe
         is_inherent: row.inherent(model).is_some(),
         inherent: row.inherent(model),
         is_minor: row.is_minor(model),
+        has_assumption: row.rests_on_assumption
+            || (row.family, row.cause) == (Family::EngineRestart, Cause::NotRestarted),
         at: None,
         is_accepted: row.is_accepted,
         is_noticed: row.is_noticed(model),

@@ -225,7 +225,9 @@ fn inherent(audit: &Audit) -> Option<String> {
             Inherent::ReleaseWithData => {
                 format!("a bad release interrupts a service with data or a cache ({names})")
             }
-            Inherent::LostCache => format!("what is taken for a cache starts empty ({names})"),
+            Inherent::LostCache => {
+                format!("a cache is interrupted and starts empty if its task is replaced ({names})")
+            }
             Inherent::LostReplica => format!("some requests fail until a lost replica is noticed ({names})"),
         });
     }
@@ -300,7 +302,14 @@ fn entry(audit: &Audit, risk: &Risk, index: usize, medium: Medium<'_>) -> Entry 
         (false, false) => risk.level.name(),
     }
     .to_uppercase();
-    let text = risk.text.clone();
+    // The cause names the assumptions, and is left out.
+    let hides_assumption =
+        risk.has_assumption && matches!(medium, Medium::Screen { explained, .. } if index >= explained);
+    let text = if hides_assumption {
+        format!("{} This rests on an assumption.", risk.text)
+    } else {
+        risk.text.clone()
+    };
     let place = risk.at.as_ref().map(|at| plain(&format!("{}:{}", at.file, at.line)));
     Entry { level: risk.level, label, text, place, reasons: Vec::new(), body, alert: None }
 }

@@ -291,7 +291,7 @@ impl Wording<'_> {
                 let rest = if lacks_rollback { format!(" Also, {}", no_rollback()) } else { manual.clone() };
                 format!("No fix found. This was tried: {}. Then {}.{rest}", self.remedy(None), self.shortage(&self.row.shortage))
             }
-            Remedy::Withheld(Reason::HasData) if self.members().all(|service| service.profile.data.value == Data::Lasting) => {
+            Remedy::Withheld(Reason::HasData) if self.members().all(needs_replication) => {
                 format!("No fix tried: {has} data, so a second task needs replication in the program itself.{manual}")
             }
             Remedy::Withheld(Reason::HasData | Reason::MayRunOnce) => {
@@ -336,4 +336,10 @@ impl Wording<'_> {
             Remedy::Pause | Remedy::Pin | Remedy::StopFirst | Remedy::SecondReplica | Remedy::Loosen | Remedy::Spread | Remedy::Repair | Remedy::Rollback | Remedy::RollbackStartFirst | Remedy::StartFirst | Remedy::HealthCheck | Remedy::HealthCheckStartFirst => failure(),
         }
     }
+}
+
+/// True if no second task can use the data of a service. Programs other than stores may well share files that all nodes have.
+fn needs_replication(service: &Service) -> bool {
+    service.profile.data.value == Data::Lasting
+        && (!service.has_shared_data || scenarios::profile::names::is_store(&service.spec))
 }

@@ -1,5 +1,5 @@
 //! A service that can run on several nodes mounts a path of the machine that deploys.
-use scenarios::profile::{Answer, Clue, Statement, local_paths};
+use scenarios::profile::{Answer, Clue, Statement, data_of, local_paths};
 
 use crate::findings::configured::ConfiguredService;
 use crate::findings::{Kind, Level, ReportedFinding, Topic, settings};
@@ -29,11 +29,17 @@ fn find(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
     let (_, target) = Statement::of(service.after, setup)?.client_paths.first()?;
     let sources = plain(&list(&sources));
     let text = format!("{} mounts {sources}, which only the deploying node is known to have.", service.name);
-    let remedy = "Use a config, or pin the service. If all nodes have the path, write \
-                  `x-swarm-sim: {paths: everywhere}` in the service.";
+    // A config cannot hold what a service writes.
+    let change = match data_of(service.after, setup).value.matters() {
+        true => "Pin the service to that node.",
+        false => "Use a config, or pin the service.",
+    };
+    let remedy = format!(
+        "{change} If all nodes have the path, write `x-swarm-sim: {{paths: everywhere}}` in the service."
+    );
     Some(
         service
-            .finding(&KIND, text, &["A node without the path rejects the task.", remedy])
+            .finding(&KIND, text, &["A node without the path rejects the task.", &remedy])
             .at_keys(&["volumes", target])
             .caused_by(sources),
     )
