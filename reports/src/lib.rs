@@ -107,7 +107,7 @@ pub mod internal {
         Check, Figure, FindingEntry, Part, RecoveryEntry, Report, Section, Topic, Verdict, is_report_page,
         sections_text,
     };
-    pub use crate::formats::json::json_of_answer;
+    pub use crate::formats::json::RunJson;
     pub use crate::formats::long_run::IncidentReport;
     pub use crate::formats::obstacles::{breakdown_json, recovery_json};
     pub use crate::formats::open_metrics::{needed_lookback, write_open_metrics_from};

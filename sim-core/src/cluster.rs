@@ -99,6 +99,8 @@ pub(crate) struct SimulatedCluster {
     /// True if the end of a second of traffic is in the queue.
     second_awaited: bool,
     service_events: proxies::ServiceEvents,
+    /// True if proxies do not poll, because nobody asks for their routes.
+    pub(crate) omits_proxies: bool,
     /// The entries of the timeline that are still to come, by time and place.
     pub(crate) awaited: SortedSet<(SimTime, u32)>,
     /// The commands that were added during the run.

@@ -202,6 +202,8 @@ pub struct Gossip<V> {
     /// True if probes and exchanges without news are decided when they begin.
     decides_early: bool,
     packets: u64,
+    /// The number of events handled.
+    events: u64,
     /// An empty buffer, kept for the next step.
     spare: Option<Box<PeerEffects<V>>>,
 }
@@ -236,6 +238,7 @@ impl<V: Payload> Gossip<V> {
             leaves_out: true,
             decides_early: true,
             packets: 0,
+            events: 0,
             spare: None,
         }
     }
@@ -373,8 +376,14 @@ impl<V: Payload> Gossip<V> {
         while self.queue.peek_time().is_some_and(|due| due <= end) {
             let (now, event) = self.queue.pop().expect("an event is due");
             self.now = now;
+            self.events += 1;
             self.handle(event, links);
         }
+    }
+
+    /// The number of events handled so far.
+    pub(crate) fn events(&self) -> u64 {
+        self.events
     }
 
     /// Handles all events before a time, but stops after the first instant at which a peer has learned something, and

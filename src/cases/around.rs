@@ -10,7 +10,7 @@ use proptest::test_runner::TestRunner;
 use scenarios::runner::{NoRunObserver, RunObserver};
 use scenarios::storm::internal::{
     Base, Bounds, Case, Changes, ControllerOutcome, CrashPoints, Ending, Exercise, Forks, Outcome,
-    Properties, Window, coverage, overlooks_zones, search, simpler, untested,
+    Properties, Window, coverage, expectation_lines, overlooks_zones, search, simpler, untested,
 };
 use sim_core::kernel::Stream;
 
@@ -316,7 +316,7 @@ fn reduce(
 /// What a case has exercised, if it can start from a fork, and passes. Otherwise the run of its text decides, and reports any panic.
 fn pass_as_fork(base: &Base, forks: &mut Forks<'_>, check: &mut Check<'_>, case: &Case) -> Option<Exercise> {
     let mut steps = case.step_observer(base);
-    let trial = catch_unwind(AssertUnwindSafe(|| Some(forks.fork(case)?.finish_trial(&mut steps))));
+    let trial = catch_unwind(AssertUnwindSafe(|| Some(forks.fork(case)?.run.finish_trial(&mut steps))));
     let trial = trial.ok().flatten().filter(|trial| trial.failure.is_none())?;
     let end = check::ending(&trial.cluster);
     check.judge(|_| trial, &mut |_| ()).ok()?;
@@ -342,7 +342,7 @@ fn run_case(
     let mut end = Ending::default();
     let mut collect = |swarm: &Cluster, scenario: &Scenario| {
         swarm.facts().iter().for_each(|record| moments.add(record));
-        end = check::ending(swarm).with_untested(swarm.untested(), scenario);
+        end = check::ending(swarm).with_untested(swarm.untested(), &expectation_lines(scenario));
     };
     match run_text(base, check, &mut case, observer, &mut collect) {
         Ok(()) => Ok(Outcome {

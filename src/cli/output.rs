@@ -105,9 +105,19 @@ fn escape_controls(text: &str) -> Cow<'_, str> {
 
 /// Prints a text without changes.
 pub(crate) fn print_plain(text: &str) -> Result<(), CliError> {
-    let mut stdout = std::io::stdout().lock();
-    let written = stdout.write_all(text.as_bytes()).and_then(|()| stdout.flush());
+    stream(|out| out.write_all(text.as_bytes()))
+}
+
+/// Prints what a function writes piece by piece, without changes.
+pub(crate) fn stream(content: impl FnOnce(&mut dyn Write) -> std::io::Result<()>) -> Result<(), CliError> {
+    let mut stdout = BufWriter::new(std::io::stdout().lock());
+    let written = content(&mut stdout).and_then(|()| stdout.flush());
     ignore_closed_pipe(written).map_err(CliError::stdout)
+}
+
+/// Like [`stream`], to standard error. Write errors are ignored.
+pub(crate) fn stream_aside(content: impl FnOnce(&mut dyn Write) -> std::io::Result<()>) {
+    let _ = content(&mut BufWriter::new(std::io::stderr().lock()));
 }
 
 /// Prints a remark to standard error. Write errors are ignored.

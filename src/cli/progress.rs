@@ -8,6 +8,7 @@ use std::time::{Duration, Instant};
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle, WeakProgressBar};
 use scenarios::Scenario;
+use scenarios::internal::Meter;
 use scenarios::runner::RunObserver;
 use sim_core::Simulation;
 use sim_core::internal::measure::SeriesOptions;
@@ -61,6 +62,16 @@ fn note_slow_build(bar: &WeakProgressBar) {
             bar.suspend(|| crate::output::print_remark(UNOPTIMIZED));
         }
     }
+}
+
+/// A bar for runs whose total grows. `what` names them.
+pub(crate) fn growing_bar(what: &str) -> ProgressBar {
+    bar(0, &format!("{{bar:30}} {{pos}} of {{len}} {what}, {{elapsed}}"))
+}
+
+/// Does work that reports its progress to a bar.
+pub(crate) fn metered<R>(bar: &ProgressBar, work: impl FnOnce(Meter<'_>) -> R) -> R {
+    work(Meter { expect: &|count| bar.inc_length(count), tick: &|| bar.inc(1) })
 }
 
 /// A spinner for work of unknown length.

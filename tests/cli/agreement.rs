@@ -138,7 +138,7 @@ fn the_worst_case_is_on_the_leader_whatever_the_services_are_called() {
     .assert_eq(&sentences(
         &folder,
         &lines,
-        &["it is down for", "lost the leader", "without an election", "of each host"],
+        &["is down for", "lost the leader", "without an election", "of each host"],
     ));
 }
 

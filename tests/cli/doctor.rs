@@ -15,6 +15,7 @@ use plans::internal::{Checkup, conceal_with_engine, diagnoses_page};
 use scenarios::cluster::secs;
 use scenarios::dump::internal::{LocalEngine, read_with_engine};
 use scenarios::dump::{Dump, DumpFile};
+use scenarios::internal::Meter;
 use scenarios::{Cluster, Scenario, ScenarioOptions};
 use serde_json::Value;
 use sim_core::internal::engine_document;
@@ -69,7 +70,7 @@ fn dump(cluster: &Cluster) -> (Dump, LocalEngine) {
 
 fn checkup(cluster: &Cluster) -> Checkup {
     let (dump, engine) = dump(cluster);
-    Checkup::of_dump(&dump, &engine, &|| ())
+    Checkup::of_dump(&dump, &engine, Meter::SILENT)
 }
 
 /// The diagnosis sees only the dump. The commands of each repair then run on the cluster that has the true cause.
@@ -164,7 +165,7 @@ fn the_end_of_the_root_certificate_is_announced() {
     let day = std::time::Duration::from_secs(24 * 60 * 60);
     for (days_left, verdict) in [(31, "fine"), (29, "warning"), (0, "problem")] {
         dump.taken_at = engine.root_expiry.map(|end| end - day * days_left);
-        assert_eq!(Checkup::of_dump(&dump, &engine, &|| ()).to_json()["verdict"], verdict);
+        assert_eq!(Checkup::of_dump(&dump, &engine, Meter::SILENT).to_json()["verdict"], verdict);
     }
 }
 

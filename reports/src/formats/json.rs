@@ -3,6 +3,9 @@
 //! States have SwarmKit's names, times are nanoseconds since the start, hashes are 16 hexadecimal digits. Every key is
 //! always present, except `script`, `fast_forward` and `long_run` in a run without them; missing values are `null` or an empty list.
 
+use std::io::{self, Write};
+
+use serde::ser::{Serialize, SerializeMap, Serializer};
 use serde_json::{Map, Value, json};
 use sim_core::Recording;
 use sim_core::internal::Faults;
@@ -24,7 +27,7 @@ use crate::formats::losses::{losses_json, remedies_json};
 use crate::formats::obstacles::{recovery_json, updates_json};
 use crate::formats::placement::placement_json;
 use crate::formats::summary_json::summary_json;
-use crate::formats::traffic::traffic_json;
+use crate::formats::traffic::{SourceJson, sources_json};
 use crate::formats::verdict::hash;
 use crate::wording::answer::AnswerWords;
 use crate::wording::locale::Locale;
@@ -46,12 +49,54 @@ pub fn run_json_with(run: &Run<'_>, remedies: &[Remedy]) -> String {
 /// The object that [`run_json_with`] formats, for callers that add keys.
 #[must_use]
 pub fn run_json_value(run: &Run<'_>, remedies: &[Remedy]) -> Value {
-    json_of_answer(&RunAnswer::of(run).with_remedies(remedies))
+    json!(RunJson::of(&RunAnswer::of(run).with_remedies(remedies)))
 }
 
-/// Like [`run_json_value`], for a run whose answer is derived.
-#[must_use]
-pub fn json_of_answer(answer: &RunAnswer<'_>) -> Value {
+/// The object of a run, which can be written without holding the seconds of its traffic in memory.
+pub struct RunJson<'a> {
+    /// All keys in their order. That of the traffic has no value.
+    object: Value,
+    traffic: Vec<SourceJson<'a>>,
+}
+
+const TRAFFIC: &str = "traffic";
+
+impl<'a> RunJson<'a> {
+    /// The object of a run whose answer is derived.
+    #[must_use]
+    pub fn of(answer: &RunAnswer<'a>) -> Self {
+        RunJson { object: without_traffic(answer), traffic: sources_json(answer.run).collect() }
+    }
+
+    /// Adds a key at the end.
+    pub fn insert(&mut self, key: &str, value: Value) {
+        self.object[key] = value;
+    }
+
+    /// Writes it with indentation and a final line feed.
+    ///
+    /// # Errors
+    /// Those of the writer.
+    pub fn write(&self, out: &mut dyn Write) -> io::Result<()> {
+        serde_json::to_writer_pretty(&mut *out, self)?;
+        writeln!(out)
+    }
+}
+
+impl Serialize for RunJson<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let mut map = serializer.serialize_map(None)?;
+        for (key, value) in self.object.as_object().into_iter().flatten() {
+            match key.as_str() {
+                TRAFFIC => map.serialize_entry(key, &self.traffic)?,
+                _ => map.serialize_entry(key, value)?,
+            }
+        }
+        map.end()
+    }
+}
+
+fn without_traffic(answer: &RunAnswer<'_>) -> Value {
     let (run, remedies, losses) = (answer.run, answer.remedies, &answer.losses);
     let words = AnswerWords::new(answer, Locale::ENGLISH);
     let scenario = run.scenario;
@@ -72,13 +117,13 @@ pub fn json_of_answer(answer: &RunAnswer<'_>) -> Value {
         "expectations": run.expectations.iter().map(expectation).collect::<Vec<_>>(),
         "untested": VerdictNotes::of(run.recording).untested.iter().map(Untested::json).collect::<Vec<_>>(),
         "unexpected_harm": unexpected_harm(run),
-    "violations": violations(run),
+        "violations": violations(run),
         "commands": commands(run),
         "nodes": nodes(run),
         "services": services(run),
         "tasks": tasks(run),
         "metrics": metrics,
-        "traffic": traffic_json(run),
+        TRAFFIC: Value::Null,
         "lost_requests": losses_json(losses, remedies, Locale::ENGLISH),
         "harms": harms_json(run.recording),
         "answer": answer_json(&words),

@@ -1,4 +1,5 @@
 //! The results of requests per source: a table, and JSON objects.
+use serde::{Serialize, Serializer};
 use serde_json::{Map, Value, json};
 use sim_core::Recording;
 use sim_core::kernel::SimDuration;
@@ -65,28 +66,50 @@ fn latency(span: SimDuration) -> String {
 /// One object per source, with its seconds.
 #[must_use]
 pub fn traffic_json(run: &Run<'_>) -> Vec<Value> {
+    sources_json(run).map(|source| json!(source)).collect()
+}
+
+/// A source of requests. Its seconds can be most of a run's JSON, so they are only made while they are written.
+#[derive(Serialize)]
+pub(crate) struct SourceJson<'a> {
+    #[serde(flatten)]
+    totals: Value,
+    seconds: SecondsJson<'a>,
+}
+
+struct SecondsJson<'a> {
+    tally: &'a Tally,
+    /// A year has too many seconds without a request to list them.
+    omits_idle: bool,
+}
+
+#[derive(Serialize)]
+struct CountsJson {
+    sent: u64,
+    ok: u64,
+    late: u64,
+    failed: u64,
+    causes: Map<String, Value>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    under_way: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    time_ns: Option<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    end_ns: Option<u64>,
+}
+
+pub(crate) fn sources_json<'a>(run: &'a Run<'_>) -> impl Iterator<Item = SourceJson<'a>> {
     let plans = run.view.setup().traffic.iter();
-    let objects = plans.zip(&run.recording.tallies).enumerate().map(|(index, (plan, tally))| {
+    plans.zip(&run.recording.tallies).enumerate().map(|(index, (plan, tally))| {
         let objects = &run.recording.census;
         let host = |host: HostId| objects.names().host(host).to_owned();
         let through: Map<String, Value> =
-            tally.through().map(|(entry, counts)| (host(entry), counts_json(counts))).collect();
+            tally.through().map(|(entry, counts)| (host(entry), json!(counts_json(counts)))).collect();
         let tasks = tally.answered_by().map(|(task, answered)| {
             json!({ "name": objects.task_name(task), "id": task.text(run.view.seed()), "ok": answered })
         });
-        // A year has too many seconds without a request to list them.
-        let seconds = tally.periods().filter(|(_, counts)| counts.sent > 0 || !is_long_run(run.view.setup()));
-        let seconds = seconds.map(|(period, counts)| {
-            let mut second = counts_json(counts);
-            second["time_ns"] = period.start.as_nanos().into();
-            // Fast-forward counts many seconds as one entry.
-            if period.end.since(period.start).as_secs() > 1 {
-                second["end_ns"] = period.end.as_nanos().into();
-            }
-            second
-        });
         let latency = |percent| tally.latency(percent).map(SimDuration::as_nanos);
-        json!({
+        let totals = json!({
             "name": plan.name,
             "service": plan.service,
             "port": plan.port,
@@ -96,24 +119,33 @@ pub fn traffic_json(run: &Run<'_>) -> Vec<Value> {
             "reasons": reasons_json(TrafficId::from_index(index), run.recording),
             "through": through,
             "tasks": tasks.collect::<Vec<_>>(),
-            "seconds": seconds.collect::<Vec<_>>(),
-        })
-    });
-    objects.collect()
+        });
+        SourceJson { totals, seconds: SecondsJson { tally, omits_idle: is_long_run(run.view.setup()) } }
+    })
 }
 
-fn counts_json(counts: &Counts) -> Value {
-    let causes: Map<String, Value> = FailureCause::ALL
-        .into_iter()
-        .filter(|cause| counts.failed_by(*cause) > 0)
-        .map(|cause| (cause.name().to_owned(), counts.failed_by(cause).into()))
-        .collect();
-    let mut object = json!({
-        "sent": counts.sent, "ok": counts.answered, "late": counts.late(), "failed": counts.failed(),
-        "causes": causes,
-    });
-    if counts.under_way() > 0 {
-        object["under_way"] = counts.under_way().into();
+impl Serialize for SecondsJson<'_> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let listed = self.tally.periods().filter(|(_, counts)| counts.sent > 0 || !self.omits_idle);
+        serializer.collect_seq(listed.map(|(period, counts)| CountsJson {
+            time_ns: Some(period.start.as_nanos()),
+            // Fast-forward counts many seconds as one entry.
+            end_ns: (period.end.since(period.start).as_secs() > 1).then_some(period.end.as_nanos()),
+            ..counts_json(counts)
+        }))
     }
-    object
+}
+
+fn counts_json(counts: &Counts) -> CountsJson {
+    let causes = FailureCause::ALL.into_iter().filter(|cause| counts.failed_by(*cause) > 0);
+    CountsJson {
+        sent: counts.sent,
+        ok: counts.answered,
+        late: counts.late(),
+        failed: counts.failed(),
+        causes: causes.map(|cause| (cause.name().to_owned(), counts.failed_by(cause).into())).collect(),
+        under_way: Some(counts.under_way()).filter(|count| *count > 0),
+        time_ns: None,
+        end_ns: None,
+    }
 }

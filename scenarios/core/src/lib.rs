@@ -7,6 +7,7 @@
 //! | play | `load`, with `lab` | the same, with all that its scripts did as ordinary entries of the timeline |
 //! | run | `runner`, with `cluster` | a recording, and a verdict for each expectation |
 
+mod budget;
 #[doc(hidden)]
 pub mod calls;
 pub mod cluster;
@@ -83,6 +84,7 @@ pub use stacks::limits;
 /// What only the crates of this workspace use. It may change in any release.
 #[doc(hidden)]
 pub mod internal {
+    pub use crate::budget::{Meter, Share, work};
     pub use crate::cluster::processes::EngineAccess;
     pub use crate::cluster::processes::seam::{
         ApiRequest, ApiResponse, EngineApi, Process, Program, Progress, RequestKind, Resume, SharedProgram,
@@ -105,8 +107,8 @@ pub mod internal {
     pub use crate::rare_failures::{RareFailures, WeightedPeriod};
     pub use crate::runner::further::Purpose;
     pub use crate::runner::live::LiveRun;
-    pub use crate::runner::paused::{PausedRun, can_fork};
-    pub use crate::runner::progress::{ScenarioRun, Unmet, WithoutRepetitions, run_for_unmet, work};
+    pub use crate::runner::paused::{AddedEntry, PausedRun, can_fork};
+    pub use crate::runner::progress::{ScenarioRun, Unmet, WithoutRepetitions, run_for_unmet};
     pub use crate::runner::without::Fork;
     pub use crate::source::SourceText;
     pub use crate::source_file::SourceValue;

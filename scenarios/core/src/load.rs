@@ -122,6 +122,12 @@ impl Cluster {
         Cluster::around(Simulation::new(played_with(setup, seed), seed), keep)
     }
 
+    /// See [`Simulation::omit_routing`].
+    #[doc(hidden)]
+    pub fn omit_routing(&mut self) {
+        self.parts_mut().0.omit_routing();
+    }
+
     /// See [`Simulation::allow_fast_forward`].
     #[doc(hidden)]
     pub fn allow_fast_forward(&mut self) {

@@ -222,7 +222,7 @@ impl Harness {
         }
         let run = |observer: &mut dyn RunObserver| {
             let cluster = self.start_with(scenario, self.looks_at_every_instant());
-            RunState::on(cluster, scenario, RunOptions::default()).into_trial(observer)
+            RunState::on(cluster, scenario, RunOptions::default()).into_trial(observer, |_, _| ())
         };
         let mut trial = run(observer);
         if self.runs_twice

@@ -14,9 +14,9 @@ use sim_core::model::{Subject, TaskId};
 
 use self::outcome::{Aspect, Outcome};
 use crate::Scenario;
+use crate::budget::work;
 use crate::controllers::has_controllers;
 use crate::runner::further::Purpose;
-use crate::runner::progress::work;
 use crate::runner::{NoRunObserver, RunOutcome};
 use crate::words::{Words, words};
 

@@ -12,8 +12,6 @@ use crate::activity::Activity;
 pub struct Progress {
     /// Running tasks, and completed ones.
     ready: u64,
-    /// The number of ready tasks that have the current spec.
-    up_to_date: u64,
     /// The number of tasks that it should have.
     pub desired: u64,
     /// True if a task is pending, starting or stopping, or an update is in progress.
@@ -26,21 +24,11 @@ impl Progress {
     /// Counts the tasks of `service`, one for each slot.
     #[must_use]
     pub fn of(service: &Service, store: &Store, cluster: &Cluster) -> Self {
-        let (mut ready, mut up_to_date) = (0, 0);
-        for task in current_tasks(service, store) {
-            let runs = task.status.state == TaskState::Running && task.desired_state <= TaskState::Complete;
-            // A completed task is not replaced if its restart policy says so.
-            if runs || task.status.state == TaskState::Complete {
-                ready += 1;
-                let is_same = Arc::ptr_eq(&task.spec, &service.spec.task) || task.spec == service.spec.task;
-                up_to_date += u64::from(is_same);
-            }
-        }
+        let ready = ready_tasks(service, store).count() as u64;
         let desired = || cluster.objects().service(service.id).map_or(0, |entry| entry.desired());
         let state = service.update_status.as_ref().map(|status| status.state);
         Progress {
             ready,
-            up_to_date,
             desired: if service.spec.mode.is_job() { ready } else { desired() },
             is_unfinished: Activity::of(service, store, cluster).is_unfinished(),
             is_paused: matches!(state, Some(UpdateState::Paused | UpdateState::RollbackPaused)),
@@ -52,6 +40,14 @@ impl Progress {
     pub fn has_converged(&self) -> bool {
         self.is_paused || !self.is_unfinished && self.ready >= self.desired
     }
+}
+
+/// The current tasks that run. A completed one counts too, because it is not replaced if its restart policy says so.
+fn ready_tasks<'a>(service: &Service, store: &'a Store) -> impl Iterator<Item = &'a Arc<Task>> + use<'a> {
+    current_tasks(service, store).filter(|task| {
+        let runs = task.status.state == TaskState::Running && task.desired_state <= TaskState::Complete;
+        runs || task.status.state == TaskState::Complete
+    })
 }
 
 /// The task that stands for each slot of a service, or for each node of a global one.
@@ -98,7 +94,9 @@ impl StallDetector {
     /// a new step or waits for a timer in one.
     pub(crate) fn observe(&mut self, service: &Service, store: &Store, cluster: &Cluster) -> bool {
         let furthest = self.0.entry(service.id).or_default();
-        let up_to_date = Progress::of(service, store, cluster).up_to_date;
+        let is_same =
+            |task: &&Arc<Task>| Arc::ptr_eq(&task.spec, &service.spec.task) || task.spec == service.spec.task;
+        let up_to_date = ready_tasks(service, store).filter(is_same).count() as u64;
         if up_to_date > furthest.up_to_date {
             *furthest = Furthest { up_to_date, ..Furthest::default() };
         }

@@ -71,6 +71,7 @@ impl SimulatedCluster {
             quiet: super::quiet::Quiet::default(),
             fast_forward: None,
             skipped_events: 0,
+            omits_proxies: false,
             gossip_bridge: super::gossip::GossipBridge::default(),
             traffic: TrafficEngine::new(&setup, &mut streams),
             programs: super::programs::Programs::of(&setup),

@@ -32,6 +32,7 @@ impl StateDigest for SimulatedCluster {
             second_awaited,
             // The proxies have the polls that follow from them.
             service_events: _,
+            omits_proxies: _,
             awaited: _,
             added_commands: _,
             command_details: _,

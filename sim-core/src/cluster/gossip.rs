@@ -41,6 +41,9 @@ pub(super) struct GossipBridge {
     /// An empty list, kept for the next news.
     #[digest(skip = "empty between events")]
     spare: Vec<News>,
+    /// The number of changes that nodes have learned.
+    #[digest(skip = "it only measures work")]
+    learned: u64,
 }
 
 /// A change of a record, and the host that has learned of it.
@@ -147,6 +150,11 @@ impl SimulatedCluster {
         self.gossip_bridge.gossip.as_ref().is_none_or(Gossip::is_agreed)
     }
 
+    /// The number of gossip's events, and of the changes that nodes have learned from them.
+    pub(crate) fn gossip_steps(&self) -> u64 {
+        self.gossip_bridge.gossip.as_ref().map_or(0, Gossip::events) + self.gossip_bridge.learned
+    }
+
     /// Lets gossip pause for a jump of fast-forward.
     pub(super) fn postpone_gossip(&mut self, by: SimDuration) {
         self.gossip_bridge.gossip.iter_mut().for_each(|gossip| gossip.postpone(by));
@@ -158,6 +166,7 @@ impl SimulatedCluster {
         gossip.take_notices();
         let mut news = std::mem::take(&mut self.gossip_bridge.spare);
         gossip.swap_changes(&mut news);
+        self.gossip_bridge.learned += news.len() as u64;
         let mut backend_changes: Vec<BackendChange> = Vec::new();
         let mut changes = news.drain(..).peekable();
         while let Some((_, host, change)) = changes.next() {

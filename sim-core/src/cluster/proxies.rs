@@ -34,7 +34,7 @@ impl SimulatedCluster {
         order: &NetworkOrder,
         effects: &mut Effects,
     ) {
-        if self.setup.proxies().next().is_none() {
+        if self.omits_proxies || self.setup.proxies().next().is_none() {
             return;
         }
         let now = effects.now();

@@ -18,6 +18,7 @@ impl<V: Payload> StateDigest for Gossip<V> {
             leaves_out: _,
             decides_early: _,
             packets: _,
+            events: _,
             queue,
             reap_timers,
             // These are empty between events.

@@ -1,14 +1,17 @@
 //! The state of one network on a node: load balancers and names (spec networking 6.3).
 use std::net::Ipv4Addr;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use super::balancer::{KnownBackend, LoadBalancer, Target};
-use super::names::NameTable;
-use crate::kernel::{SortedMap, SortedSet, StateDigest};
+use super::names::{NameChange, NameTable};
+use crate::kernel::{LookupMap, SortedMap, SortedSet, StateDigest};
 use crate::model::{EndpointRecord, PublishMode, ServiceId, ServiceRecord, TaskId, TransportProtocol};
 
 /// Identifies a load balancer on a node: the mark that the firewall puts on its packets.
 pub(super) type FirewallMark = u32;
+
+/// Among up to so many load balancers, a backend is found without an index.
+const UNINDEXED_MAX: usize = 4;
 
 /// A network that a node has joined.
 #[derive(Clone, Debug, Default, StateDigest)]
@@ -23,6 +26,9 @@ pub(super) struct MeshNetwork {
     by_port: SortedMap<(TransportProtocol, u16), SortedSet<FirewallMark>>,
     #[digest(skip = "follows from the load balancers")]
     by_address: SortedMap<Ipv4Addr, SortedSet<FirewallMark>>,
+    /// The backends by their addresses, if one was looked up since the last change.
+    #[digest(skip = "follows from the load balancers")]
+    backends_by_address: OnceLock<Arc<LookupMap<Ipv4Addr, KnownBackend>>>,
     /// The endpoints that belong to no service, by their addresses.
     #[digest(skip = "the names have their addresses")]
     pub(super) standalone: SortedMap<Ipv4Addr, Target>,
@@ -36,6 +42,7 @@ impl MeshNetwork {
 
     /// Adds an endpoint that accepts connections.
     pub(super) fn enable(&mut self, record: &Arc<EndpointRecord>, next_mark: &mut FirewallMark) {
+        self.backends_by_address.take();
         let (mut balanced, mut first) = (None, false);
         if let Some(service) = &record.service {
             let mark = self.mark_of(service).unwrap_or_else(|| self.open(service, next_mark));
@@ -45,23 +52,29 @@ impl MeshNetwork {
             let (task, host, address) = (record.id.task, record.host, record.address);
             self.standalone.insert(address, Target { task, host, address });
         }
+        self.change_names(record, NameChange::Enable { balanced, first });
+    }
+
+    fn change_names(&mut self, record: &Arc<EndpointRecord>, change: NameChange) {
         if !self.ingress {
-            self.names.enable(record, balanced, first);
+            self.names.change(record, change);
         }
     }
 
     /// Stops new connections to an endpoint, which remains known.
-    pub(super) fn disable(&mut self, record: &EndpointRecord) {
+    pub(super) fn disable(&mut self, record: &Arc<EndpointRecord>) {
+        self.backends_by_address.take();
         let mark = record.service.as_ref().and_then(|service| self.mark_of(service));
         if let Some(balancer) = mark.and_then(|mark| self.balancers.get_mut(&mark)) {
             balancer.disable(record.id.task);
         }
-        self.names.disable(record);
+        self.change_names(record, NameChange::Disable);
     }
 
     /// Removes an endpoint. The load balancer goes with its last backend, and so do its ingress ports. True if the
     /// endpoint was a backend, enabled or not.
-    pub(super) fn remove(&mut self, record: &EndpointRecord) -> bool {
+    pub(super) fn remove(&mut self, record: &Arc<EndpointRecord>) -> bool {
+        self.backends_by_address.take();
         let mark = record.service.as_ref().and_then(|service| self.mark_of(service));
         let (mut balanced, mut was_backend, mut emptied) = (None, false, None);
         if let Some((mark, balancer)) = mark.and_then(|mark| Some((mark, self.balancers.get_mut(&mark)?))) {
@@ -75,7 +88,7 @@ impl MeshNetwork {
         if record.service.is_none() {
             self.standalone.retain(|_, known| known.task != record.id.task);
         }
-        self.names.forget(record, balanced, emptied.is_some());
+        self.change_names(record, NameChange::Forget { balanced, last: emptied.is_some() });
         was_backend
     }
 
@@ -116,7 +129,23 @@ impl MeshNetwork {
 
     /// The backend with an address. If several load balancers have one, that of the latest.
     pub(super) fn endpoint_at(&self, address: Ipv4Addr) -> Option<KnownBackend> {
-        self.balancers.values().rev().find_map(|balancer| balancer.endpoint_at(address))
+        if self.balancers.len() <= UNINDEXED_MAX {
+            return self.balancers.values().rev().find_map(|balancer| balancer.endpoint_at(address));
+        }
+        self.backends_by_address.get_or_init(|| Arc::new(self.index_backends())).get(&address).copied()
+    }
+
+    fn index_backends(&self) -> LookupMap<Ipv4Addr, KnownBackend> {
+        let mut index = LookupMap::default();
+        for balancer in self.balancers.values() {
+            for backend in balancer.backends() {
+                // Only the load balancer knows which of its backends counts for a shared address.
+                if index.insert(backend.address, backend).is_some() {
+                    index.insert(backend.address, balancer.endpoint_at(backend.address).unwrap_or(backend));
+                }
+            }
+        }
+        index
     }
 
     /// The service that has a virtual IP.

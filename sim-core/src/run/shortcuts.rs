@@ -1,6 +1,9 @@
 //! Work that a run can leave out if its question does not need it.
+use std::sync::Arc;
+
 use super::Simulation;
 use crate::kernel::{SimDuration, SimTime};
+use crate::model::setup::Needs;
 
 impl Simulation {
     /// Leaves out the heartbeats and Raft ticks once nothing else can happen before `end`. Facts and metrics stay the same, but the
@@ -11,6 +14,24 @@ impl Simulation {
         if self.cluster.fast_forward.is_none() {
             self.cluster.promise_end(end);
         }
+    }
+
+    /// Leaves out the polls of proxies, and gossip unless tasks can notice that. Tasks run as always, but no request can be sent. Call
+    /// this before the run.
+    #[doc(hidden)]
+    pub fn omit_routing(&mut self) {
+        self.cluster.omits_proxies = true;
+        let has_needs = self.cluster.setup.programs.values().any(|program| program.needs != Needs::default());
+        if !has_needs && !self.cluster.setup.without_gossip && self.cluster.net.are_smooth() {
+            Arc::make_mut(&mut self.input_mut().released).without_gossip = true;
+        }
+    }
+
+    /// The number of gossip's events, and of the changes that nodes have learned from them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn gossip_steps(&self) -> u64 {
+        self.cluster.gossip_steps()
     }
 
     /// Jumps over steady periods until the end of the set-up, if that has the setting. Call this before the run. Until then, entries

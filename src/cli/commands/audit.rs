@@ -44,7 +44,7 @@ pub(crate) fn run(arguments: &AuditArguments) -> Result<ExitStatus, CliError> {
         _ => arguments.accept.clone(),
     };
     options.engine = engine.unwrap_or_default();
-    let bar = progress::bar(0, "{pos} trials, {elapsed}");
+    let bar = progress::growing_bar("trials");
     let work = || {
         let clients: Vec<Client<'_>> = stacks.iter().map(LoadedStack::client).collect();
         let names: Vec<String> =
@@ -56,7 +56,7 @@ pub(crate) fn run(arguments: &AuditArguments) -> Result<ExitStatus, CliError> {
         });
         let audited: Vec<AuditedStack<'_>> = audited.collect();
         let target = dump.as_ref().map_or(AuditTarget::Stacks(&audited), AuditTarget::Dump);
-        let audit = plans::audit::audit(target, &options, &|| bar.inc(1))?;
+        let audit = progress::metered(&bar, |meter| plans::audit::metered_audit(target, &options, meter))?;
         let runs = if arguments.format == AuditFormat::Html { runs(&audit) } else { Vec::new() };
         Ok((audit, runs))
     };

@@ -79,8 +79,9 @@ fn of_transcripts(files: &mut [DumpFile]) -> Result<Option<(Checkup, Option<Dump
 }
 
 pub(super) fn examine(dump: &Dump, engine: &LocalEngine) -> Result<Checkup, CliError> {
-    let bar = progress::bar(0, "repairs tried for {pos} diagnoses, {elapsed}");
-    parallel::run(None, &bar, || catch_bug("the dump", || Checkup::of_dump(dump, engine, &|| bar.inc(1))))
+    let bar = progress::growing_bar("diagnoses");
+    let work = || progress::metered(&bar, |meter| Checkup::of_dump(dump, engine, meter));
+    parallel::run(None, &bar, || catch_bug("the dump", work))
 }
 
 /// True if a line begins an object, as in a dump after a login banner. A prompt may begin with a bracket too.

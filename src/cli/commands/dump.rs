@@ -13,6 +13,7 @@ use plans::dump::{Digests, KEY_VARIABLE};
 use plans::internal::{Checkup, conceal_with_engine};
 use scenarios::dump::Dump;
 use scenarios::dump::internal::{LocalEngine, Part};
+use scenarios::internal::Meter;
 use scenarios::limits;
 
 use self::client::Docker;
@@ -40,7 +41,9 @@ pub(crate) fn run(arguments: &DumpArguments) -> Result<ExitStatus, CliError> {
         output::print_remark(
             "docker shows neither nodes nor services here, so only `swarm-sim doctor` reads this dump:",
         );
-        output::print_remark(Checkup::of_dump(&dump, &engine, &|| ()).to_text(true).to_string().trim_end());
+        output::print_remark(
+            Checkup::of_dump(&dump, &engine, Meter::SILENT).to_text(true).to_string().trim_end(),
+        );
     }
     dump.remarks.iter().for_each(|remark| output::print_remark(remark));
     let text = progress::during("computing digests", || conceal_with_engine(dump, &engine, &digests));

@@ -52,9 +52,10 @@ struct Edit {
 impl Fix {
     /// Tries the advice for each stack.
     pub(crate) fn find(stacks: &[(Question<'_>, PlanOptions)]) -> Result<Self, CliError> {
-        let bar = progress::bar(0, "{pos} runs with advice, {elapsed}");
-        let fix_stack =
-            |(question, options): &(Question<'_>, PlanOptions)| plans::fix(question, options, &|| bar.inc(1));
+        let bar = progress::growing_bar("runs with advice");
+        let fix_stack = |(question, options): &(Question<'_>, PlanOptions)| {
+            progress::metered(&bar, |meter| plans::internal::metered_fix(question, options, meter))
+        };
         let fixed_stacks: Vec<FixedFiles> = guarded(&bar, || stacks.iter().map(fix_stack).collect())?;
         let mut fix = Fix::default();
         for ((question, _), fixed) in stacks.iter().zip(&fixed_stacks) {

@@ -116,8 +116,10 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     for (((question, options), files), old) in questions.into_iter().zip(fixed).zip(&old_sides) {
         let before = question.files;
         let question = Question { files, ..question };
-        let bar = progress::bar(0, "{pos} runs of the deployment, {elapsed}");
-        let mut report = guarded(&bar, || plans::plan_report(&question, &options, &|| bar.inc(1)))?;
+        let bar = progress::growing_bar("runs of the deployment");
+        let mut report = guarded(&bar, || {
+            progress::metered(&bar, |meter| plans::internal::metered_plan(&question, &options, meter))
+        })?;
         report.fails_from = failing_level(arguments.fail_on);
         report.offers_fix =
             !arguments.fix && arguments.stacks.render.is_none() && fix::can_edit(before, &files_of_all);

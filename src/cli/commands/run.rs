@@ -4,13 +4,13 @@ mod short;
 mod tables;
 mod without;
 
+use std::io::Write;
 use std::path::PathBuf;
 use std::sync::Arc;
 
 use plans::internal::Year;
 use reports::internal::{
-    AnswerInput, ReportStyle, RunAnswer, SiteFixes, VerdictNotes, json_of_answer, report_beginning,
-    report_end,
+    AnswerInput, ReportStyle, RunAnswer, RunJson, SiteFixes, VerdictNotes, report_beginning, report_end,
 };
 use reports::locale::Locale;
 use reports::{
@@ -281,13 +281,13 @@ fn publish(
     let input = AnswerInput { assumptions, uncounted, ..answer_input(scenario, outcome) };
     let answer = progress::during("finding the answer", || RunAnswer::new(&run, input));
     let answer = answer.with_remedies(remedies).with_site_fixes(extras.site_fixes.clone());
-    let json = || {
-        let mut object = json_of_answer(&answer);
-        object["ties"] = ties.json();
+    let write_json = |out: &mut dyn Write| {
+        let mut object = RunJson::of(&answer);
+        object.insert("ties", ties.json());
         if let Some(comparison) = comparison {
-            object["kubernetes"] = comparison.json();
+            object.insert("kubernetes", comparison.json());
         }
-        format!("{object:#}\n")
+        object.write(out)
     };
     if let (Some(folder), Some(page)) = (&arguments.report, page) {
         let data = report::page_data(scenario, &answer, page, extras, arguments.lang)?;
@@ -306,7 +306,7 @@ fn publish(
         files.write(path, &perfetto_json(run.recording))?;
     }
     if let Some(path) = &arguments.json {
-        files.write(path, &json())?;
+        files.write_with(path, write_json)?;
     }
     files.commit()?;
     if let Some(folder) = &arguments.report {
@@ -319,9 +319,9 @@ fn publish(
     let story = || progress::during("writing the story", || story_text(arguments, &answer, outcome, extras));
     match arguments.format {
         Format::Text if is_stdout_taken => output::print_aside(&story()),
-        Format::Json if is_stdout_taken => output::print_remark(&json()),
+        Format::Json if is_stdout_taken => output::stream_aside(write_json),
         Format::Text => return output::print(&story()),
-        Format::Json => return output::print_plain(&json()),
+        Format::Json => return output::stream(write_json),
     }
     Ok(())
 }

@@ -33,7 +33,7 @@ pub(crate) fn run(arguments: &SizeArguments) -> Result<ExitStatus, CliError> {
     scenarios.iter().try_for_each(|folder| check_folder(folder, "the scenarios"))?;
     let (fewest, most) = arguments.stacks.nodes.workers.map_or((1, *most), |only| (only, only));
     let stack = Input::load(arguments.file.as_deref(), true, &arguments.stacks)?;
-    let bar = progress::bar(u64::from(most), "{pos} workers tried, {elapsed}");
+    let bar = progress::bar(u64::from(most - fewest) + 1, "{pos} of at most {len} sizes, {elapsed}");
     let (search, sources) = parallel::run(*jobs, &bar, || {
         let mut search = Search { arguments, attempts: Vec::new() };
         let mut sources = Vec::new();

@@ -1,9 +1,11 @@
 //! `swarm-sim survive`: how many hosts or zones can be lost until a service no longer serves.
+use std::ops::Range;
 use std::path::Path;
 
 use reports::document::Block;
 use scenarios::{ScenarioOptions, edit, limits};
 use sim_core::model::setup::Ties;
+use sweeps::internal::SurvivalOptions;
 use sweeps::{Survival, Unit};
 
 use super::capacity;
@@ -13,6 +15,8 @@ use crate::files::{Transaction, check_folder, check_output_file, is_in_same_fold
 use crate::output::quoted;
 use crate::source::{Destination, Input, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
+
+const DEFAULT_SEEDS: Range<u64> = 0..10;
 
 pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> {
     let SurviveArguments {
@@ -30,6 +34,7 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
         force,
         ties,
     } = arguments;
+    let (has_budget, seeds) = (seeds.is_none(), seeds.clone().unwrap_or(DEFAULT_SEEDS));
     limits::SWEEP_RUNS.check((seeds.end - seeds.start).saturating_mul(*orders as u64))?;
     let first_file = stacks.first_file(file.as_deref());
     if let Some(out) = out {
@@ -60,8 +65,10 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
         ));
     }
     let unit = if *zones { Unit::Zone } else { Unit::Host };
-    let work = || Survival::keeping(*keep, &scenario, unit, seeds.clone(), *orders);
-    let survival = parallel::run(*jobs, &progress::spinner("losing hosts"), work);
+    let options = SurvivalOptions { keep: *keep, unit, seeds, has_budget, orders: *orders };
+    let bar = progress::growing_bar("orders of losses");
+    let work = || progress::metered(&bar, |meter| Survival::search(&scenario, &options, meter));
+    let survival = parallel::run(*jobs, &bar, work);
     let assumptions = source.assumptions(&scenario);
     match format {
         Format::Text => {

@@ -1,5 +1,6 @@
 //! `doctor` prints no cause that the spec rules out.
 use plans::internal::Checkup;
+use scenarios::internal::Meter;
 use serde_json::{Value, json};
 
 use super::read;
@@ -14,7 +15,7 @@ fn causes(mut spec: Value, state: &str, error: &str) -> String {
         objects.push(json!({ "ServiceID": "a", "NodeID": "w1", "Slot": 1, "DesiredState": desired, "Status": status, "Spec": spec }));
     }
     let (dump, engine) = read(Value::from(objects).to_string());
-    Checkup::of_dump(&dump, &engine, &|| ()).to_json()["diagnoses"][0]["causes"].to_string()
+    Checkup::of_dump(&dump, &engine, Meter::SILENT).to_json()["diagnoses"][0]["causes"].to_string()
 }
 
 #[test]

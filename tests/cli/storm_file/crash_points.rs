@@ -4,7 +4,9 @@ use std::sync::Arc;
 
 use expect_test::expect;
 use scenarios::runner::{self, NoRunObserver, RunOptions};
-use scenarios::storm::internal::{Base, Bounds, Changes, CrashPoints, Forks, Properties};
+use scenarios::storm::internal::{
+    Base, Bounds, Case, Changes, CrashPoints, Forks, Outcome, Properties, Report, search, untested,
+};
 use scenarios::{Scenario, ScenarioOptions, library};
 use serde_json::Value;
 use swarm_sim::cases::{ClusterCases, FaultKind};
@@ -227,13 +229,74 @@ fn a_fork_runs_exactly_like_the_file_of_its_case() {
         assert_eq!(cases.len(), 4);
         for case in cases {
             let fork = forks.fork(&case).expect("it can fork");
-            let (forked, file) = (fork.finish(&mut NoRunObserver), base.text(&case));
+            let (forked, file) = (fork.run.finish(&mut NoRunObserver), base.text(&case));
             let whole = runner::run(&base.read(&file), RunOptions::default(), &mut NoRunObserver);
             assert_eq!(forked.simulation.trace_hash(), whole.simulation.trace_hash(), "{file}");
             for (forked, whole) in forked.judgements.iter().zip(&whole.judgements) {
                 assert_eq!((&forked.verdict, &forked.seen), (&whole.verdict, &whole.seen), "{file}");
             }
         }
+    }
+}
+
+/// Its gossip and its proxy are left out of the forks that judge survival.
+const ROUTED: &str = "name: routed
+cluster: { managers: 3, workers: 3 }
+images: { traefik: { proxy: traefik } }
+until: 40s
+timeline:
+  - { at: 0s, docker: network create -d overlay edge }
+  - { at: 1s, docker: 'service create -d --name proxy --network edge -p 80:80 --constraint node.role==manager traefik:v3.6 --providers.swarm' }
+  - { at: 1s, docker: 'service create -d --name web --network edge --replicas 2 -l traefik.http.services.web.loadbalancer.server.port=80 app' }
+  - { at: 1s, docker: 'service create -d --name db --network edge --mount type=volume,src=db,dst=/data store' }
+";
+
+/// All that a search takes from an outcome.
+fn told(base: &Base, outcome: &Outcome) -> String {
+    let mut report = Report::default();
+    report.tally.add(outcome.exercise.clone());
+    let untested: Vec<String> =
+        untested(base, &report, false).into_iter().map(|entry| entry.problem).collect();
+    let Outcome { case, broken, moments, .. } = outcome;
+    format!("{:?}", (base.words(case), broken, moments, report.tally.exercised, untested))
+}
+
+#[test]
+fn a_fork_with_any_steps_has_the_outcome_of_its_file() {
+    let shop = library::text("shop").expect("the library has it");
+    let texts =
+        [(BAD_RELEASE, Properties::OfFile), (shop, Properties::OfFile), (ROUTED, Properties::Survival)];
+    for (text, properties) in texts {
+        let mut base = base(text, properties);
+        base.bounds.faults.push(FaultKind::SlowLink);
+        let mut forked = 0;
+        let mut compare = |cases: Vec<Case>| -> Vec<Outcome> {
+            let mut forks = Forks::new(&base, None);
+            let mut outcomes = Vec::new();
+            for case in cases {
+                let mut whole = base.run(&case);
+                if let Some(fork) = forks.fork(&case) {
+                    let of_fork = base.run_fork(case.clone(), fork);
+                    assert_eq!(told(&base, &of_fork), told(&base, &whole), "{}", base.text(&case));
+                    forked += 1;
+                }
+                // Without findings, the search goes on to pairs and triples.
+                whole.broken.clear();
+                outcomes.push(whole);
+            }
+            outcomes
+        };
+        let (mut reference, changes) = base.run_reference();
+        reference.broken.clear();
+        search(
+            &base,
+            reference,
+            &CrashPoints::new(&base, changes),
+            1,
+            effort::cases(200) as usize,
+            &mut compare,
+        );
+        assert!(forked > 0, "{text}");
     }
 }
 
@@ -249,7 +312,7 @@ fn a_fork_keeps_the_state_of_a_controller() {
     let cases = CrashPoints::new(&base, changes).cases(10);
     assert_eq!(cases.len(), 10);
     for case in cases {
-        let forked = forks.fork(&case).expect("it can fork").finish_trial(&mut NoRunObserver).cluster;
+        let forked = forks.fork(&case).expect("it can fork").run.finish_trial(&mut NoRunObserver).cluster;
         let whole = harness.trial(&base.read(&base.text(&case))).cluster;
         assert_eq!(forked.simulation().trace_hash(), whole.simulation().trace_hash());
     }

@@ -40,6 +40,7 @@ pub(crate) mod year;
 
 use scenarios::dump::Dump;
 use scenarios::dump::internal::LocalEngine;
+use scenarios::internal::Meter;
 use scenarios::known_images::ImagesFile;
 use scenarios::sites::SiteList;
 use sim_core::internal::obstacles::{Breakdown, ObstacleKind};
@@ -302,12 +303,11 @@ struct Trials<'a> {
     placements: Vec<Model>,
     /// The services that may have a task on the leader, and were not tried there.
     untried_on_leader: SortedSet<String>,
-    /// Called after each trial.
-    tick: &'a (dyn Fn() + Sync),
+    meter: Meter<'a>,
 }
 
 impl<'a> Trials<'a> {
-    fn new(model: &'a Model, tick: &'a (dyn Fn() + Sync)) -> Self {
+    fn new(model: &'a Model, meter: Meter<'a>) -> Self {
         Trials {
             model,
             events: Vec::new(),
@@ -315,7 +315,7 @@ impl<'a> Trials<'a> {
             repetitions: seeds::Repetitions::new(),
             placements: Vec::new(),
             untried_on_leader: SortedSet::new(),
-            tick,
+            meter,
         }
     }
 
@@ -327,7 +327,7 @@ impl<'a> Trials<'a> {
     /// Tries further events. Returns their cases.
     fn add(&mut self, events: Vec<Event>) -> Vec<Case> {
         let numbered = (self.events.len()..).zip(&events).collect();
-        let results = in_parallel(numbered, self.tick, |(index, event)| {
+        let results = in_parallel(numbered, self.meter, |(index, event)| {
             let outcome = trial::run(self.model, &self.model.base, event);
             (harm::cases(self.model, index, event, &outcome), outcome)
         });
@@ -361,11 +361,21 @@ pub fn audit(
     options: &AuditOptions,
     tick: &(dyn Fn() + Sync),
 ) -> Result<Audit, PlanError> {
+    metered_audit(target, options, Meter::of_ticks(tick))
+}
+
+/// Like [`audit`], with a total of the trials.
+#[doc(hidden)]
+pub fn metered_audit(
+    target: AuditTarget<'_>,
+    options: &AuditOptions,
+    meter: Meter<'_>,
+) -> Result<Audit, PlanError> {
     let model = model_of(target, options)?;
-    let mut audit = audit_of(&model, options, tick);
+    let mut audit = audit_of(&model, options, meter);
     if model.is_assumed && model.input.stated.is_silent() && audit.level() > Some(Level::Note) {
         audit.single_node =
-            Some(SingleNode::of(&audit, single_node::model(target, options, &model).as_ref(), tick));
+            Some(SingleNode::of(&audit, single_node::model(target, options, &model).as_ref(), meter));
     }
     Ok(audit)
 }
@@ -380,8 +390,8 @@ fn model_of(target: AuditTarget<'_>, options: &AuditOptions) -> Result<Model, Pl
     Model::new(input, options.images.as_ref())
 }
 
-fn audit_of(model: &Model, options: &AuditOptions, tick: &(dyn Fn() + Sync)) -> Audit {
-    let mut trials = Trials::new(model, tick);
+fn audit_of(model: &Model, options: &AuditOptions, meter: Meter<'_>) -> Audit {
+    let mut trials = Trials::new(model, meter);
     let mut cases = trials.add_unless_equivalent(events::all(model));
     let without_registry = trials.losses_without_registry(&cases);
     cases.extend(trials.add(without_registry));

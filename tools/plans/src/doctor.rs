@@ -21,6 +21,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use scenarios::dump::Dump;
 use scenarios::dump::internal::{LocalEngine, MaskedError, Pasted, node_names};
+use scenarios::internal::Meter;
 use sim_core::internal::SortIndirect;
 use sim_core::internal::obstacles::ObstacleKind;
 use sim_core::model::command::STACK_LABEL;
@@ -115,10 +116,10 @@ pub struct Repair {
 }
 
 impl Checkup {
-    /// Examines a dump, and tries repairs. `tick` is called after each row.
+    /// Examines a dump, and tries repairs. The meter counts rows.
     #[must_use]
-    pub fn of_dump(dump: &Dump, engine: &LocalEngine, tick: &(dyn Fn() + Sync)) -> Self {
-        Self::with_copy(dump, engine, TRIED_ROWS_MAX, tick)
+    pub fn of_dump(dump: &Dump, engine: &LocalEngine, meter: Meter<'_>) -> Self {
+        Self::with_copy(dump, engine, TRIED_ROWS_MAX, meter)
     }
 
     /// Adds a problem if none was found, but the dump lacks the nodes, services or tasks that could have shown one.
@@ -135,14 +136,14 @@ impl Checkup {
 
     /// Examines a dump without trying repairs.
     pub(crate) fn untried(dump: &Dump) -> Self {
-        Self::with_copy(dump, &LocalEngine::default(), 0, &|| ())
+        Self::with_copy(dump, &LocalEngine::default(), 0, Meter::SILENT)
     }
 
     /// Examines a dump with a simulated copy of its cluster. If that panics, the dump alone still gives diagnoses.
-    fn with_copy(dump: &Dump, engine: &LocalEngine, tried_rows_max: usize, tick: &(dyn Fn() + Sync)) -> Self {
-        let examine = || Self::of(&Case::of_dump(dump, engine), tried_rows_max, tick);
+    fn with_copy(dump: &Dump, engine: &LocalEngine, tried_rows_max: usize, meter: Meter<'_>) -> Self {
+        let examine = || Self::of(&Case::of_dump(dump, engine), tried_rows_max, meter);
         catch_unwind(AssertUnwindSafe(examine)).unwrap_or_else(|_| {
-            let mut checkup = Self::of(&Case::plain(dump, engine), 0, &|| ());
+            let mut checkup = Self::of(&Case::plain(dump, engine), 0, Meter::SILENT);
             checkup.caveats.push(trial::INTERNAL_ERROR.to_owned());
             checkup
         })
@@ -151,7 +152,7 @@ impl Checkup {
     /// Examines what was pasted from a terminal.
     #[must_use]
     pub fn of_text(pasted: &Pasted) -> Self {
-        Self::of(&Case::of_text(pasted), TRIED_ROWS_MAX, &|| ())
+        Self::of(&Case::of_text(pasted), TRIED_ROWS_MAX, Meter::SILENT)
     }
 
     /// Adds the diagnoses of the lines that were pasted around the JSON of a dump.
@@ -229,10 +230,10 @@ impl Checkup {
     }
 
     /// Finds all diagnoses, tries the repairs of the first `tried_rows_max`, and adds what is in progress and the caveats.
-    fn of(case: &Case<'_>, tried_rows_max: usize, tick: &(dyn Fn() + Sync)) -> Self {
+    fn of(case: &Case<'_>, tried_rows_max: usize, meter: Meter<'_>) -> Self {
         let drafts = diagnoses::all(case).into_iter().enumerate().collect();
         let diagnoses =
-            in_parallel(drafts, tick, |(index, draft)| trial::finish(case, draft, index < tried_rows_max));
+            in_parallel(drafts, meter, |(index, draft)| trial::finish(case, draft, index < tried_rows_max));
         let is_diagnosed = |name: &str| {
             diagnoses.iter().any(|diagnosis| diagnosis.services.iter().any(|service| service == name))
         };

@@ -47,6 +47,7 @@ pub mod internal {
     pub use crate::findings::ScenarioFile;
     pub use crate::inputs::outline::{service_images, service_keys, stated_name};
     pub use crate::inputs::stated::{ClusterFlags, is_stack_name, resolve_image};
+    pub use crate::plan::{metered_fix, metered_plan};
     pub use crate::scenario::{Deployment, FirstOptions, STATED_NODES, SavedVariables, first_deployment};
     pub use crate::words::{cpus, memory, shortened};
 }

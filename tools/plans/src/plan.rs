@@ -12,13 +12,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use scenarios::health_checks;
+use scenarios::internal::{Meter, Share};
 use scenarios::known_images::{self, ImagesFile};
 use sim_core::internal::{has_image_key, image_key};
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::HostId;
 use sim_core::model::setup::{OnStop, Ties, image_name};
 
-pub use self::fix::{AppliedAdvice, FixedFiles, fix};
+pub use self::fix::{AppliedAdvice, FixedFiles, fix, metered_fix};
 pub use self::report::{PlanReport, PlanSet};
 pub(crate) use self::report::{is_calm, merged};
 use crate::assumption::Assumption;
@@ -37,8 +38,6 @@ use crate::words::{distinct, key, list, plain, span};
 const RUNS_MAX: u64 = 20;
 /// The maximum of changed services times runs: each costs time at every node.
 const CHANGES_MAX: u64 = 80;
-/// Events and requests of all runs together: about half a second on an ordinary machine.
-const WORK_MAX: u64 = 250_000;
 /// A longer pull weighs on the times of a plan.
 const SLOW_PULL: SimDuration = SimDuration::from_secs(20);
 
@@ -185,6 +184,15 @@ pub fn plan_report(
     options: &PlanOptions,
     tick: &(dyn Fn() + Sync),
 ) -> Result<PlanReport, PlanError> {
+    metered_plan(question, options, Meter::of_ticks(tick))
+}
+
+/// Like [`plan_report`], with a total of the runs.
+pub fn metered_plan(
+    question: &Question<'_>,
+    options: &PlanOptions,
+    meter: Meter<'_>,
+) -> Result<PlanReport, PlanError> {
     let mut prepared = match question.prepare(options.images.as_ref(), &options.inputs, NodeSize::AsNeeded) {
         Err(PlanError::Stack(error)) if options.inputs.reports_refusals => {
             return Ok(without_runs::of_refusal(question, &options.inputs, &error));
@@ -204,7 +212,7 @@ pub fn plan_report(
     present::assume_callers_recover(&mut prepared, &diagnoses);
     let mut accepted = Accepted::of(&prepared.stack);
     accepted.kinds.extend(options.accept.iter().cloned());
-    let mut runs = Runs::new(&prepared, tick);
+    let mut runs = Runs::new(&prepared, meter);
     runs.outcomes = runs.all(vec![Trial { keeps_story: true, ..runs.trial(1) }]);
     let first = &runs.outcomes[0];
     if prepared.was.is_some() && first.services.is_empty() {
@@ -212,7 +220,7 @@ pub fn plan_report(
         if options.inputs.reports_refusals {
             let inputs =
                 Inputs { old_refusal: Some(prepared.unknown.show(&error)), ..options.inputs.clone() };
-            return plan_report(question, &PlanOptions { inputs, ..options.clone() }, tick);
+            return metered_plan(question, &PlanOptions { inputs, ..options.clone() }, meter);
         }
         let problem = format!("docker refuses the stack as it was: {error}");
         return Err(PlanError::refused(problem, "give --was the files that are deployed now"));
@@ -230,7 +238,7 @@ fn affordable_runs(first: &Outcome) -> u64 {
     let changed =
         first.services.values().filter(|service| service.replaced + service.new + service.stopped > 0);
     let changed_count = changed.count().max(1) as u64;
-    (WORK_MAX / first.work.max(1)).min(CHANGES_MAX / changed_count + 1).clamp(1, RUNS_MAX)
+    Share::PlanSeeds.runs(first.work).min(CHANGES_MAX / changed_count + 1).clamp(1, RUNS_MAX)
 }
 
 /// Judges the runs, and makes further ones for advice, bad releases and the story. `diagnoses` say what is broken before

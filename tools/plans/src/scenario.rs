@@ -7,6 +7,7 @@ use std::fmt::Write;
 
 use scenarios::dump::Dump;
 use scenarios::edit::yaml::{self, inline, scalar};
+use scenarios::internal::Meter;
 use scenarios::known_images::ImagesFile;
 use scenarios::sites::Source;
 use serde_json::{Map, Value, json};
@@ -136,7 +137,7 @@ fn first_scenario_on(
 ) -> Result<FirstScenario, PlanError> {
     let prepared = question.prepare(images, inputs, NodeSize::Usual)?;
     let known_images = prepared.programs_sentence();
-    let mut runs = Runs::new(&prepared, &|| ());
+    let mut runs = Runs::new(&prepared, Meter::SILENT);
     runs.add([1]);
     let outcome = &runs.outcomes[0];
     if let Some(refusal) = &outcome.refusal {

@@ -3,10 +3,10 @@ use std::sync::Arc;
 
 use scenarios::Scenario;
 use scenarios::cluster::{Cluster, TaskState};
-use sim_core::kernel::SortedSet;
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::metrics::TaskEntry;
-use sim_core::model::Setup;
 use sim_core::model::setup::{Stimulus, Ties};
+use sim_core::model::{ServiceId, Setup};
 use sim_core::record::Keep;
 
 /// The cluster at the end of its scenario. Nobody sends requests, which would take most of the time.
@@ -19,6 +19,7 @@ pub(crate) fn run_to_end(scenario: &Scenario, seed: u64) -> Cluster {
         }
     }
     let mut cluster = Cluster::new(Arc::new(setup), seed, Keep::default());
+    cluster.omit_routing();
     cluster.allow_fast_forward();
     cluster.run_for(scenario.setup.until.since(cluster.now()));
     cluster
@@ -38,17 +39,29 @@ pub(crate) fn running_on(cluster: &Cluster, service: &str) -> SortedSet<String> 
 
 /// The host of each running task of a service. A host with several tasks is repeated.
 pub(crate) fn hosts_of_tasks(cluster: &Cluster, service: &str) -> Vec<String> {
-    let objects = cluster.objects();
-    let view = cluster.simulation().view();
-    let mut services = objects.services();
-    let service = services.find(|(_, entry)| !entry.removed && entry.name == service).map(|(id, _)| id);
-    let is_running = |task: &TaskEntry| {
-        task.service == service && task.state == TaskState::Running && task.desired == TaskState::Running
-    };
-    let tasks = objects.tasks().filter(|(_, task)| !task.removed && is_running(task));
-    let hosts = tasks.filter_map(|(id, task)| Some((id, objects.node(task.node?)?.host)));
+    let mut services = cluster.objects().services();
+    let id = services.find(|(_, entry)| !entry.removed && entry.name == service).map(|(id, _)| id);
+    running_tasks(cluster, |task| task.service == id).map(|(_, host)| host.to_owned()).collect()
+}
+
+/// Like [`hosts_of_tasks`], for all services.
+pub(crate) fn hosts_by_service(cluster: &Cluster) -> SortedMap<ServiceId, Vec<&str>> {
+    let mut hosts: SortedMap<ServiceId, Vec<&str>> = SortedMap::new();
+    for (task, host) in running_tasks(cluster, |_| true) {
+        task.service.into_iter().for_each(|service| hosts.entry(service).or_default().push(host));
+    }
     hosts
-        .filter(|(id, host)| view.runs_task(*host, *id))
-        .map(|(_, host)| view.host_name(host).to_owned())
-        .collect()
+}
+
+/// The chosen tasks that run, each with its host.
+fn running_tasks(
+    cluster: &Cluster,
+    is_chosen: impl Fn(&TaskEntry) -> bool,
+) -> impl Iterator<Item = (&TaskEntry, &str)> {
+    let (objects, view) = (cluster.objects(), cluster.simulation().view());
+    objects.tasks().filter_map(move |(id, task)| {
+        let is_running = !task.removed && [task.state, task.desired] == [TaskState::Running; 2];
+        let host = objects.node(task.node.filter(|_| is_running && is_chosen(task))?)?.host;
+        view.runs_task(host, id).then(|| (task, view.host_name(host)))
+    })
 }

@@ -75,6 +75,7 @@ pub mod internal {
     pub use crate::size::updates::UpdateEnd;
     pub use crate::storm_activity::storm_activity;
     pub use crate::storms::{storm_coverage, storms_left_untested};
+    pub use crate::survive::SurvivalOptions;
     pub use crate::untested::UntestedRuns;
     pub use crate::witness::{WITNESS_MARK, Witnesses};
 }

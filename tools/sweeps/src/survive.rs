@@ -1,14 +1,17 @@
 //! How many hosts or zones can be lost until a service no longer serves.
+mod bounds;
 mod in_turn;
 mod orders;
 mod report;
 
 use std::cmp::Reverse;
+use std::ops::Range;
 
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use reports::counted;
 use reports::phrases::joined;
 use scenarios::cluster::{Cluster, SimDuration};
+use scenarios::internal::{Meter, Share, work};
 use scenarios::sites::SiteList;
 use scenarios::{Scenario, ScenarioErrors, edit};
 use serde_json::json;
@@ -79,6 +82,8 @@ pub struct Survival {
     /// The services that lack tasks before any loss, each with its worst seed if others are better.
     shortfalls: SortedMap<String, (Shortfall, Option<u64>)>,
     seeds: usize,
+    /// The seeds for which the budget was spent.
+    untried_seeds: Range<u64>,
     orders: Orders,
     /// What its smallest fatal loss does to the weakest service.
     effect: Effect,
@@ -103,7 +108,7 @@ enum Orders {
 type FatalLosses = SortedMap<String, FatalLoss>;
 
 /// What losses in turn lead to.
-#[derive(Default)]
+#[derive(Clone, Default)]
 struct InTurn {
     fatal: FatalLosses,
     /// Services with a replica that runs without the data that it had.
@@ -118,6 +123,22 @@ struct SeedResult {
     in_turn: InTurn,
     shortfalls: Vec<Shortfall>,
     serving: Serving,
+    work: u64,
+}
+
+/// What to try.
+#[derive(Clone, Debug)]
+pub struct SurvivalOptions {
+    /// The replicas that each service must keep.
+    pub keep: Replicas,
+    /// The failure domain.
+    pub unit: Unit,
+    /// Each of them places the tasks differently.
+    pub seeds: Range<u64>,
+    /// True to leave out the seeds that the budget does not afford.
+    pub has_budget: bool,
+    /// See [`Survival::new`].
+    pub orders: usize,
 }
 
 /// A cluster at the end of its scenario.
@@ -128,32 +149,27 @@ struct Experiment {
     seed: u64,
     /// The hosts of each failure domain.
     domains: SortedMap<String, Vec<String>>,
+    domain_of_host: SortedMap<String, String>,
 }
 
 impl Survival {
     /// Looks for the smallest fatal losses with each of the seeds. `orders` is the number of random orders per seed, if
     /// there are more than five hosts or zones. Otherwise all orders are tried.
     #[must_use]
-    pub fn new(scenario: &Scenario, unit: Unit, seeds: std::ops::Range<u64>, orders: usize) -> Self {
-        Self::keeping(Replicas::Count(1), scenario, unit, seeds, orders)
+    pub fn new(scenario: &Scenario, unit: Unit, seeds: Range<u64>, orders: usize) -> Self {
+        let options = SurvivalOptions { keep: Replicas::Count(1), unit, seeds, has_budget: false, orders };
+        Self::search(scenario, &options, Meter::SILENT)
     }
 
-    /// Looks for the smallest losses that leave a service fewer replicas than `keep`. See [`Survival::new`] for `orders`.
+    /// Like [`Survival::new`], with all options. The meter counts orders.
     #[doc(hidden)]
     #[must_use]
-    pub fn keeping(
-        keep: Replicas,
-        scenario: &Scenario,
-        unit: Unit,
-        seeds: std::ops::Range<u64>,
-        orders: usize,
-    ) -> Self {
+    pub fn search(scenario: &Scenario, options: &SurvivalOptions, meter: Meter<'_>) -> Self {
+        let SurvivalOptions { keep, unit, .. } = *options;
         let domains = failure_domains(scenario, unit).len();
-        let orders = if domains <= EXHAUSTIVE_MAX { Orders::Exhaustive } else { Orders::Sampled(orders) };
-        let results: Vec<SeedResult> = seeds
-            .into_par_iter()
-            .map(|seed| Experiment::new(scenario, unit, keep, seed).run(orders))
-            .collect();
+        let orders =
+            if domains <= EXHAUSTIVE_MAX { Orders::Exhaustive } else { Orders::Sampled(options.orders) };
+        let (results, untried_seeds) = try_seeds(scenario, options, orders, meter);
         let names: SortedSet<&String> = results.iter().flat_map(|result| result.at_once.keys()).collect();
         let services = names.iter().filter_map(|name| Service::worst_case(name, &results)).collect();
         let shortfalls = worst_shortfalls(&results);
@@ -166,6 +182,7 @@ impl Survival {
             keep,
             shortfalls,
             seeds: results.len(),
+            untried_seeds,
             orders,
             effect: Effect::Unharmed,
             obstacle: None,
@@ -200,7 +217,7 @@ impl Survival {
     /// The service that stops serving first. Of several, it is the one that suffers most.
     fn weakest(&self) -> Option<&Service> {
         self.services.iter().min_by_key(|service| {
-            let in_turn = service.in_turn.as_ref().map(|loss| (loss.domains.len(), Reverse(loss.lack)));
+            let in_turn = service.in_turn.as_ref().map(FatalLoss::rank);
             (service.at_once.domains.len(), service.at_once.missing.is_some(), in_turn.is_none(), in_turn)
         })
     }
@@ -261,9 +278,7 @@ impl Service {
     /// The smallest fatal losses of a service with any seed. None if it never has a task.
     fn worst_case(name: &str, results: &[SeedResult]) -> Option<Self> {
         fn smallest<'a>(losses: impl Iterator<Item = &'a FatalLoss>) -> Option<FatalLoss> {
-            losses
-                .min_by_key(|&loss| (loss.domains.len(), Reverse(loss.lack), loss.seed, &loss.domains))
-                .cloned()
+            losses.min_by_key(|&loss| (loss.rank(), loss.seed)).cloned()
         }
         let at_once = smallest(results.iter().filter_map(|result| result.at_once.get(name)))?;
         let in_turn = smallest(results.iter().filter_map(|result| result.in_turn.fatal.get(name)));
@@ -288,19 +303,25 @@ impl Service {
 impl Experiment {
     fn new(scenario: &Scenario, unit: Unit, keep: Replicas, seed: u64) -> Self {
         let cluster = run_to_end(scenario, seed);
+        let domains = failure_domains(scenario, unit);
+        let members = domains
+            .iter()
+            .flat_map(|(domain, hosts)| hosts.iter().map(move |host| (host.clone(), domain.clone())));
         Experiment {
+            domain_of_host: members.collect(),
             serving: Serving::of(&cluster).keeping(keep, &cluster),
             base: Base::new(cluster.fork()),
             cluster,
             seed,
-            domains: failure_domains(scenario, unit),
+            domains,
         }
     }
 
-    fn run(self, orders: Orders) -> SeedResult {
+    fn run(self, orders: Orders, known: InTurn, meter: Meter<'_>) -> SeedResult {
         let at_once = self.lose_at_once();
-        let in_turn = in_turn::shortest_losses(&self, orders, &at_once);
+        let (in_turn, of_losses) = in_turn::shortest_losses(&self, orders, &at_once, known, meter);
         SeedResult {
+            work: work(self.cluster.simulation()) + of_losses,
             seed: self.seed,
             at_once,
             in_turn,
@@ -356,6 +377,59 @@ impl Experiment {
             missing: None,
             obstacle: None,
         })
+    }
+}
+
+/// Tries the seeds in rounds, and returns their results and the seeds beyond the budget. A round only looks for orders that are worse than
+/// those of the earlier rounds. Their sizes double, and do not depend on the number of threads.
+fn try_seeds(
+    scenario: &Scenario,
+    options: &SurvivalOptions,
+    orders: Orders,
+    meter: Meter<'_>,
+) -> (Vec<SeedResult>, Range<u64>) {
+    let mut results: Vec<SeedResult> = Vec::new();
+    let mut known = InTurn::default();
+    let mut untried = options.seeds.clone();
+    while !untried.is_empty() {
+        let mut count = (results.len() as u64 + 1).min(untried.end - untried.start);
+        if let Some(last) = results.last().filter(|_| options.has_budget) {
+            let spent: u64 = results.iter().map(|result| result.work).sum();
+            count = count.min(Share::Losses.work_max().saturating_sub(spent) / last.work.max(1));
+        }
+        if count == 0 {
+            break;
+        }
+        let run = |seed| {
+            Experiment::new(scenario, options.unit, options.keep, seed).run(orders, known.clone(), meter)
+        };
+        let round: Vec<SeedResult> =
+            (untried.start..untried.start + count).into_par_iter().map(run).collect();
+        round.iter().for_each(|result| known.keep_worst(&result.in_turn));
+        results.extend(round);
+        untried.start += count;
+    }
+    (results, untried)
+}
+
+impl InTurn {
+    /// Takes over the losses that are worse than its own.
+    fn keep_worst(&mut self, other: &InTurn) {
+        for (own, others) in [(&mut self.fatal, &other.fatal), (&mut self.without_data, &other.without_data)]
+        {
+            for (service, loss) in others {
+                if own.get(service).is_none_or(|known| loss.rank() < known.rank()) {
+                    own.insert(service.clone(), loss.clone());
+                }
+            }
+        }
+    }
+}
+
+impl FatalLoss {
+    /// Lower is worse.
+    fn rank(&self) -> (usize, Reverse<Lack>) {
+        (self.domains.len(), Reverse(self.lack))
     }
 }
 

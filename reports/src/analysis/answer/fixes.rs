@@ -163,13 +163,10 @@ impl<'a> RunAnswer<'a> {
             fixes.extend(is_too_early.then_some(Fix::ForCommand("repair-removed-network")));
         }
         if fixes.is_empty() {
-            let mut withheld = finding.reasons.iter().filter_map(|reason| match reason {
-                Reason::Obstacle { service, part, .. }
-                    if part.obstacle.kind() == ObstacleKind::OldTaskStopping =>
-                {
-                    WithheldAdvice::of(service, self.remedies)
-                }
-                _ => None,
+            let mut withheld = finding.reasons.iter().filter_map(|reason| {
+                let Reason::Obstacle { service, part, .. } = reason else { return None };
+                WithheldAdvice::of(service, self.remedies)
+                    .filter(|_| part.obstacle.kind() == ObstacleKind::OldTaskStopping)
             });
             fixes.extend(withheld.next().map(Fix::Withheld));
         }

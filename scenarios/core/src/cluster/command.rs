@@ -236,6 +236,13 @@ impl Cluster {
         self.send_command(host, line, parsed.command)
     }
 
+    /// Lets a client send a valid command now, as an entry of the timeline would.
+    pub(crate) fn enter_command(&mut self, line: &str, watcher: &mut dyn Watcher) {
+        let command = self.parse_command(line, None).expect("the command is valid");
+        let commands = vec![self.next_command(line, command)];
+        self.enter(Stimulus::Commands { host: None, commands }, watcher);
+    }
+
     /// Gives a command its id, and the flags of its line for which it has no fields.
     pub(super) fn next_command(&mut self, line: &str, command: DockerCommand) -> ClientCommand {
         let id = CommandId(self.commands);

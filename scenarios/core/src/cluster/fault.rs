@@ -6,7 +6,7 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::setup::Stimulus;
 use sim_core::model::{ExtendedFault, Fault, LogOnFullDisk, Place};
 
-use super::Cluster;
+use super::{Cluster, Watcher};
 use crate::ScenarioErrors;
 use crate::resolve::{self, ResolvedFaults};
 
@@ -134,6 +134,25 @@ impl Cluster {
         let ResolvedFaults { faults, lasts } = self.read_fault(text)?;
         self.schedule_faults(span, faults, lasts);
         Ok(())
+    }
+
+    /// Applies the valid `fault` of an entry now. If it has a duration, returns that with the repairs, which are left to the caller.
+    pub(crate) fn enter_fault(
+        &mut self,
+        fault: &serde_json::Map<String, serde_json::Value>,
+        watcher: &mut dyn Watcher,
+    ) -> Option<(SimDuration, Vec<Stimulus>)> {
+        let pairs: Vec<String> = fault.iter().map(|(key, value)| format!("{key}: {value}")).collect();
+        let ResolvedFaults { faults, lasts } =
+            self.read_fault(&pairs.join(", ")).expect("the fault is valid");
+        let mut repairs = Vec::new();
+        for fault in faults {
+            let beginning = fault_in(&mut self.simulation, fault);
+            let entry_index =
+                self.watched(watcher, |simulation, observer| simulation.stimulate(beginning, observer));
+            repairs.extend(lasts.and_then(|_| end_in(&mut self.simulation, entry_index)));
+        }
+        lasts.map(|lasts| (lasts, repairs))
     }
 
     /// Applies faults after `span` has passed, and repairs them after `lasts`.

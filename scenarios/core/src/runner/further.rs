@@ -1,25 +1,22 @@
-//! Further runs of a scenario, which check its ties, the causes of its losses, and advice. They share one budget.
-//!
-//! It counts simulated events and requests, not seconds, so equal runs get equal answers. A further run hashes no state, and ends
+//! Further runs of a scenario, which check its ties, the causes of its losses, and advice. A further run hashes no state, and ends
 //! once its cluster has settled for good.
 use std::sync::Arc;
 
 use sim_core::record::Keep;
 
-use super::progress::{RunState, ScenarioRun, work};
+use super::progress::{RunState, ScenarioRun};
 use super::{RunObserver, RunOptions, RunOutcome};
 use crate::Scenario;
+use crate::budget::{Share, work};
 
-/// Maximum work of all further runs together: a few seconds on an ordinary machine.
-const WORK_MAX: u64 = 10_000_000;
-/// The share of [`WORK_MAX`] for ties. It is small, because ties are checked in every run, and not only after a loss.
-const TIES_WORK_MAX: u64 = 150_000;
 /// Maximum number of runs for ties. They miss an outcome that has a probability of 20 % in one of 200 cases.
 const TIE_RUNS_MAX: u64 = 24;
 /// Maximum number of runs for causes and advice together.
 const RUNS_MAX: u64 = 100;
 /// How many times the work of the first run a run for causes or advice may take.
 const WORK_GROWTH: u64 = 2;
+/// Such a run may take so much work in any case.
+const SMALL_WORK: u64 = 100_000;
 
 /// What further runs are for.
 #[derive(Clone, Copy, Debug)]
@@ -36,9 +33,9 @@ impl Purpose {
     /// How many runs can be afforded if each takes as much work as the first one.
     #[must_use]
     pub fn runs(self, first_work: u64) -> usize {
-        let causes_and_advice = RUNS_MAX.min((WORK_MAX - TIES_WORK_MAX) / first_work.max(1));
+        let causes_and_advice = RUNS_MAX.min(Share::CausesAndAdvice.runs(first_work));
         (match self {
-            Purpose::Ties => TIE_RUNS_MAX.min(TIES_WORK_MAX / first_work.max(1)),
+            Purpose::Ties => TIE_RUNS_MAX.min(Share::Ties.runs(first_work)),
             Purpose::Causes => causes_and_advice.div_ceil(2),
             Purpose::Advice => causes_and_advice,
         }) as usize
@@ -47,9 +44,9 @@ impl Purpose {
     /// The work beyond which a run is abandoned.
     fn work_max(self, first_work: u64) -> u64 {
         match self {
-            Purpose::Ties => TIES_WORK_MAX,
+            Purpose::Ties => Share::Ties.work_max(),
             // Much more can happen in a small swarm that keeps its quorum, say, or whose users wait less.
-            Purpose::Causes | Purpose::Advice => (first_work * WORK_GROWTH).max(WORK_MAX / RUNS_MAX),
+            Purpose::Causes | Purpose::Advice => (first_work * WORK_GROWTH).max(SMALL_WORK),
         }
     }
 

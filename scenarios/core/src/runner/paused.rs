@@ -1,20 +1,33 @@
-//! A run that pauses, so that forks of it can each get a crash. Their common past is simulated once.
+//! A run that pauses, so that forks of it can each get further entries. Their common past is simulated once.
 use reports::locale::Locale;
-use sim_core::internal::FaultKind;
-use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{HostId, Setup};
+use sim_core::kernel::{SimTime, SortedMap};
+use sim_core::model::Setup;
+use sim_core::model::setup::Stimulus;
 use sim_core::record::Keep;
 
 use super::further::start;
-use super::progress::RunState;
-use super::{NoRunObserver, RunObserver, RunOptions, RunOutcome};
+use super::progress::{JudgingWatcher, RunState};
+use super::{RunObserver, RunOptions, RunOutcome};
 use crate::Scenario;
 use crate::cluster::{Harness, Trial};
 use crate::controllers::has_controllers;
 use crate::fault_plan::takes_scripts;
 
 /// An unfinished run of a scenario, with the state of its expectations.
-pub struct PausedRun(RunState<'static>);
+pub struct PausedRun {
+    state: RunState<'static>,
+    /// The entries that are still to be added, in order of time.
+    added: Vec<(SimTime, AddedEntry)>,
+}
+
+/// An entry of a timeline, as a scenario file has it.
+#[derive(Clone, Debug)]
+pub enum AddedEntry {
+    /// The keys and values of a `fault`.
+    Fault(serde_json::Map<String, serde_json::Value>),
+    /// A docker command.
+    Docker(String),
+}
 
 /// True if an entry that is added during a run acts as it would in the file. Scripts and faults of the `leader` are worked out
 /// beforehand from the whole timeline, failures are drawn for each seed, and fast-forward needs to know the next entry. The process of a controller cannot be forked.
@@ -36,30 +49,42 @@ impl PausedRun {
                 RunState::on(cluster, scenario, RunOptions::default())
             }
         };
-        Some(PausedRun(state.into_owned()))
+        Some(PausedRun { state: state.into_owned(), added: Vec::new() })
+    }
+
+    /// Leaves out the work that only requests would notice. Call this at time zero.
+    pub fn omit_routing(&mut self) {
+        self.state.cluster.omit_routing();
+    }
+
+    /// Its scenario, without the added entries.
+    #[must_use]
+    pub fn scenario(&self) -> &Scenario {
+        &self.state.scenario
     }
 
     /// The time of the pause.
     #[must_use]
     pub fn now(&self) -> SimTime {
-        self.0.cluster.now()
+        self.state.cluster.now()
     }
 
-    /// Goes on until just before `at`, which must be in the future, and returns a fork in which the host then loses power.
+    /// Goes on to the first of some valid entries, which must not be in the past, and returns a fork that gets them. The observer sees
+    /// what happens until then. Unlike in a file, an entry or its repair would come before an own entry of the same instant.
     #[must_use]
-    pub fn fork_with_crash(&mut self, at: SimTime, host: HostId, lasts: Option<SimDuration>) -> Self {
-        // As in a file, the repair is in the queue before anything that the crash causes.
-        const INSTANT: SimDuration = SimDuration::from_nanos(1);
-        self.0.reach(at - INSTANT, &mut NoRunObserver);
-        let mut fork = self.0.clone();
-        fork.cluster.schedule_faults(INSTANT, vec![FaultKind::Crash { hosts: vec![host] }], lasts);
-        PausedRun(fork)
+    pub fn fork_with(&mut self, added: Vec<(SimTime, AddedEntry)>, observer: &mut dyn RunObserver) -> Self {
+        if let Some((first, _)) = added.first() {
+            self.state.reach(*first, observer);
+        }
+        PausedRun { state: self.state.clone(), added }
     }
 
     /// Completes a run without a harness. It ends early if the cluster has settled for good.
     #[must_use]
     pub fn finish(self, observer: &mut dyn RunObserver) -> RunOutcome {
-        let mut state = self.0.abridged();
+        let PausedRun { mut state, added } = self;
+        add_entries(&mut state, added, observer);
+        state.stop_when_settled();
         state.run_to_end(observer);
         state.finish(Locale::ENGLISH)
     }
@@ -67,6 +92,33 @@ impl PausedRun {
     /// Completes a run with a harness.
     #[must_use]
     pub fn finish_trial(self, observer: &mut dyn RunObserver) -> Trial {
-        self.0.into_trial(observer)
+        self.state.into_trial(observer, |state, observer| add_entries(state, self.added, observer))
+    }
+}
+
+/// What is due at a later time.
+enum Due {
+    Entry(AddedEntry),
+    Repairs(Vec<Stimulus>),
+}
+
+/// Runs until all entries and their repairs are applied, or else to the end. As in a file, each comes first at its instant.
+fn add_entries(state: &mut RunState<'_>, added: Vec<(SimTime, AddedEntry)>, observer: &mut dyn RunObserver) {
+    let numbered = added.into_iter().enumerate();
+    let mut pending: SortedMap<_, _> =
+        numbered.map(|(place, (at, entry))| ((at, place), Due::Entry(entry))).collect();
+    let until = state.scenario.setup.until;
+    while let Some(((at, place), due)) = pending.pop_first().filter(|((at, _), _)| *at <= until) {
+        state.reach(at, observer);
+        let RunState { cluster, judge, .. } = state;
+        let watcher = &mut JudgingWatcher { judge, observer };
+        match due {
+            Due::Entry(AddedEntry::Docker(line)) => cluster.enter_command(&line, watcher),
+            Due::Entry(AddedEntry::Fault(fault)) => {
+                let repairs = cluster.enter_fault(&fault, watcher);
+                pending.extend(repairs.map(|(lasts, repairs)| ((at + lasts, place), Due::Repairs(repairs))));
+            }
+            Due::Repairs(repairs) => repairs.into_iter().for_each(|repair| cluster.enter(repair, watcher)),
+        }
     }
 }

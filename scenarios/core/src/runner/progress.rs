@@ -52,12 +52,6 @@ pub fn run_for_unmet(scenario: &Scenario, locale: Locale) -> (RunOutcome, Vec<Op
     (run.state.finish(locale), unmet)
 }
 
-/// The number of events and requests that were simulated so far.
-pub fn work(simulation: &Simulation) -> u64 {
-    let requests = simulation.view().tallies().map(|(_, tally)| tally.total().sent - tally.counted_in_bulk());
-    simulation.events() + requests.sum::<u64>()
-}
-
 /// A run in progress, executed in slices.
 pub struct ScenarioRun<'a> {
     state: RunState<'a>,
@@ -198,9 +192,14 @@ impl<'a> RunState<'a> {
 
     /// Makes the run cheaper: it hashes no state, and ends once the cluster has settled for good.
     pub(super) fn abridged(mut self) -> Self {
-        self.cluster.parts_mut().0.stop_when_settled(self.scenario.setup.until);
+        self.stop_when_settled();
         self.judge.usage = None;
         self.without_state_hashes()
+    }
+
+    /// Lets the run end once the cluster has settled for good. Nothing may be added to it afterwards.
+    pub(super) fn stop_when_settled(&mut self) {
+        self.cluster.parts_mut().0.stop_when_settled(self.scenario.setup.until);
     }
 
     pub(super) fn without_state_hashes(self) -> Self {
@@ -251,8 +250,12 @@ impl<'a> RunState<'a> {
         }
     }
 
-    /// Runs the cluster of a harness to the end, and judges its claims and the expectations.
-    pub(super) fn into_trial(self, observer: &mut dyn RunObserver) -> Trial {
+    /// Runs the cluster of a harness to the end, and judges its claims and the expectations. `begin` makes the first part of the run.
+    pub(super) fn into_trial(
+        self,
+        observer: &mut dyn RunObserver,
+        begin: impl FnOnce(&mut Self, &mut dyn RunObserver),
+    ) -> Trial {
         let RunState { scenario, cluster, judge, stops, hashed, state_hashes } = self;
         let name = scenario.name.clone();
         Trial::of(cluster, &name, |cluster| {
@@ -264,6 +267,7 @@ impl<'a> RunState<'a> {
                 hashed,
                 state_hashes,
             };
+            begin(&mut state, observer);
             state.run_to_end(observer);
             *cluster = state.cluster;
             let logs = cluster.controller_logs().to_vec();

@@ -6,9 +6,10 @@ use sim_core::kernel::SimTime;
 use sim_core::record::Keep;
 
 use super::further::{Purpose, start};
-use super::progress::{RunState, work};
+use super::progress::RunState;
 use super::{NoRunObserver, RunOutcome};
 use crate::Scenario;
+use crate::budget::work;
 
 /// A run without some entries of the timeline, paused just before the first omitted entry.
 pub struct Fork {

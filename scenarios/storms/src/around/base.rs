@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use reports::internal::{Untested, VerdictNotes};
 use scenarios_core::edit::{self, yaml};
-use scenarios_core::internal::{PausedRun, work};
+use scenarios_core::internal::work;
 use scenarios_core::runner::{self, RunOptions, RunOutcome, Verdict};
 use scenarios_core::sites::{SiteList, sites_of_cluster};
 use scenarios_core::{Cluster, Scenario, ScenarioErrors, When};
@@ -16,7 +16,8 @@ use trials::internal::{DELAY_MAX, Goal, Trial, Unsettled};
 
 use super::case::{Case, ControllerOutcome, Outcome};
 use super::changes::Changes;
-use super::exercise::{Ending, Exercise, StepObserver};
+use super::exercise::{Ending, Exercise, StepObserver, expectation_lines};
+use super::forks::CaseFork;
 use super::interrupts::{Interrupt, JUST_BEFORE_SECONDS};
 use super::moments::{Aim, Moment, Moments};
 use super::observer::{CaseObserver, ReferenceObserver};
@@ -348,7 +349,8 @@ impl Base {
                 attempts += 1;
                 continue;
             }
-            let end = Ending::of(&run.recording.census).with_untested(run.untested(), &scenario);
+            let end = Ending::of(&run.recording.census)
+                .with_untested(run.untested(), &expectation_lines(&scenario));
             let exercise = Exercise { steps: observer.steps, end };
             let (broken, controllers) = (broken_properties(&run), controllers_of(&run, &scenario));
             return Outcome { case, broken, moments: observer.moments, exercise, controllers };
@@ -367,14 +369,18 @@ impl Base {
         (Outcome { case, broken, moments, exercise: Exercise::default(), controllers }, changes)
     }
 
-    /// Completes the fork of a case. It offers no moments, since no step follows a crash point.
+    /// Completes the fork of a case, with the outcome of [`Base::run`].
     #[must_use]
-    pub fn run_fork(&self, case: Case, fork: PausedRun) -> Outcome {
-        let mut steps = case.step_observer(self);
-        let run = fork.finish(&mut steps);
-        let exercise = Exercise { steps, end: Ending::of(&run.recording.census) };
+    pub fn run_fork(&self, case: Case, CaseFork { run, mut observer }: CaseFork) -> Outcome {
+        let lines = expectation_lines(run.scenario());
+        let run = run.finish(&mut observer);
+        if self.targets.put_off_repairs(&mut case.steps.clone(), &observer.failed_commands) {
+            return self.run(&case);
+        }
+        let end = Ending::of(&run.recording.census).with_untested(run.untested(), &lines);
+        let exercise = Exercise { steps: observer.steps, end };
         let controllers = ControllerOutcome::default();
-        Outcome { broken: broken_properties(&run), moments: case.moments(self), case, exercise, controllers }
+        Outcome { case, broken: broken_properties(&run), moments: observer.moments, exercise, controllers }
     }
 
     /// Lets a case go on until its services have all their replicas, or a trial shows that they will not get them.

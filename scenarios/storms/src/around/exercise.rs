@@ -223,17 +223,23 @@ impl Ending {
         ending
     }
 
-    /// Adds what the run of this scenario has not tested.
+    /// Adds what the run has not tested. `lines` are the [`expectation_lines`] of its scenario.
     #[must_use]
-    pub fn with_untested(self, untested: &[Untested], scenario: &Scenario) -> Self {
+    pub fn with_untested(self, untested: &[Untested], lines: &[usize]) -> Self {
         let mut gaps = Vec::new();
         for entry in untested {
             let is_expectation = entry.kind == UntestedKind::Expectation;
-            let on_line = scenario.expectations.iter().position(|expected| expected.at.line == entry.line);
+            let on_line = lines.iter().position(|line| *line == entry.line);
             gaps.push(Gap { entry: entry.clone(), expectation: on_line.filter(|_| is_expectation) });
         }
         Ending { gaps: Some(gaps), ..self }
     }
+}
+
+/// The line of each expectation of a scenario.
+#[must_use]
+pub fn expectation_lines(scenario: &Scenario) -> Vec<usize> {
+    scenario.expectations.iter().map(|expectation| expectation.at.line).collect()
 }
 
 impl Gap {

@@ -1,18 +1,44 @@
-//! Starts the cases of crash points from forks of one run, instead of from time zero.
+//! Starts cases from forks of one run, instead of reading their files and running them from time zero.
 use scenarios_core::cluster::Harness;
 use scenarios_core::internal::{PausedRun, can_fork};
-use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{HostId, ObjectId};
+use scenarios_core::runner::RunObserver;
+use sim_core::internal::SortIndirect;
+use sim_core::kernel::{SimTime, SortedMap};
+use sim_core::metrics::ObjectIndex;
+use sim_core::model::FactRecord;
+use sim_core::model::setup::Stimulus;
 
-use super::base::Base;
+use super::base::{Base, Properties};
 use super::case::Case;
+use super::exercise::StepObserver;
+use super::observer::CaseObserver;
 
 /// Makes a fork for one case after the other. Cases share a run as long as they come in order of time, and have the same end.
 pub struct Forks<'a> {
     base: &'a Base,
     harness: Option<&'a Harness>,
-    /// The run without added steps, and its end.
-    shared: Option<(PausedRun, SimTime)>,
+    shared: Option<SharedRun>,
+}
+
+/// The run without added steps.
+struct SharedRun {
+    run: PausedRun,
+    end: SimTime,
+    past: Past,
+}
+
+/// What the observer of a case would have seen before its first step.
+#[derive(Default)]
+struct Past {
+    facts: Vec<FactRecord>,
+    steps: StepObserver,
+}
+
+/// A case just before its first step.
+pub struct CaseFork {
+    /// Its run.
+    pub run: PausedRun,
+    pub(super) observer: CaseObserver,
 }
 
 impl<'a> Forks<'a> {
@@ -22,20 +48,60 @@ impl<'a> Forks<'a> {
         Forks { base, harness, shared: None }
     }
 
-    /// The run of a case, just before its crash. None if the case has to be run from its text.
-    pub fn fork(&mut self, case: &Case) -> Option<PausedRun> {
-        if !case.may_fork || !can_fork(&self.base.scenario.setup) {
+    /// Sorts cases into the groups that share a run, each in order of time. With each case comes its index.
+    #[must_use]
+    pub fn groups(base: &Base, cases: Vec<Case>) -> Vec<Vec<(usize, Case)>> {
+        let mut by_end: SortedMap<SimTime, Vec<(usize, Case)>> = SortedMap::new();
+        for (index, case) in cases.into_iter().enumerate() {
+            by_end.entry(base.end(&case)).or_default().push((index, case));
+        }
+        by_end.values_mut().for_each(|group| group.sort_indirect_by_key(|(_, case)| case.begin()));
+        by_end.into_values().collect()
+    }
+
+    /// None if the case has to be run from its text.
+    pub fn fork(&mut self, case: &Case) -> Option<CaseFork> {
+        if !self.can_fork(case) {
             return None;
         }
-        let crash = case.steps.first()?;
-        let host = HostId::from_index(crash.host()?);
-        let end = self.base.end(case);
-        let mut run = match self.shared.take() {
-            Some((run, shared_end)) if shared_end == end && run.now() < crash.time() => run,
-            Some(_) | None => PausedRun::new(&self.base.without_steps(end), self.harness)?,
-        };
-        let fork = run.fork_with_crash(crash.time(), host, crash.lasts.map(SimDuration::from_secs));
-        self.shared = Some((run, end));
-        Some(fork)
+        let (base, end) = (self.base, self.base.end(case));
+        if self.shared.as_ref().is_none_or(|shared| shared.end != end || shared.run.now() > case.begin()) {
+            self.shared = Some(SharedRun { run: self.start(end)?, end, past: Past::default() });
+        }
+        let SharedRun { run, past, .. } = self.shared.as_mut()?;
+        let run = run.fork_with(base.targets.added_entries(&case.steps), past);
+        let mut moments = case.moments(base);
+        past.facts.iter().for_each(|record| moments.add(record));
+        let steps = StepObserver { steps: case.step_observer(base).steps, ..past.steps.clone() };
+        Some(CaseFork { run, observer: CaseObserver::new(moments, steps) })
+    }
+
+    fn can_fork(&self, case: &Case) -> bool {
+        let setup = &self.base.scenario.setup;
+        let meets_own_entry =
+            |time: SimTime| setup.timeline.binary_search_by_key(&time, |entry| entry.at).is_ok();
+        // The commands of a harness would get other ids than beside a file.
+        case.may_fork
+            && (self.harness.is_none() || case.is_at_point())
+            && can_fork(setup)
+            && !self.base.targets.times(&case.steps).any(meets_own_entry)
+    }
+
+    fn start(&self, end: SimTime) -> Option<PausedRun> {
+        let scenario = self.base.without_steps(end);
+        let mut run = PausedRun::new(&scenario, self.harness)?;
+        let has_requests =
+            scenario.setup.timeline.iter().any(|entry| matches!(entry.stimulus, Stimulus::Traffic(_)));
+        if self.base.properties == Properties::Survival && self.harness.is_none() && !has_requests {
+            run.omit_routing();
+        }
+        Some(run)
+    }
+}
+
+impl RunObserver for Past {
+    fn fact(&mut self, record: &FactRecord, objects: &ObjectIndex) {
+        self.facts.push(record.clone());
+        self.steps.fact(record, objects);
     }
 }

@@ -128,8 +128,8 @@ impl Search<'_> {
         }
         let chosen = sample(count, share, steps);
         self.runs -= chosen.len();
-        let cases = all().enumerate().filter(|(index, _)| chosen.contains(index)).map(|(_, case)| case);
-        let outcomes = self.try_cases(cases.collect());
+        let cases = all().enumerate().filter(|(index, _)| chosen.contains(index));
+        let outcomes = self.try_cases(cases.map(|(_, case)| Case { may_fork: true, ..case }).collect());
         let is_known = self.report.levels.iter().all(|level| level.all == Some(level.tried));
         self.report.levels.push(Level { tried: outcomes.len(), all: is_known.then_some(count) });
         self.report.found.extend(findings(base, outcomes.clone(), &mut self.unbroken, self.run));

@@ -2,8 +2,9 @@
 use std::ops::Range;
 
 use reports::phrases::list;
+use scenarios_core::internal::AddedEntry;
 use scenarios_core::shell::quote;
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SimDuration, SimTime};
 
@@ -314,10 +315,15 @@ impl Targets {
         has_changed
     }
 
+    /// When some steps begin or are repaired.
+    pub(super) fn times(&self, steps: &[Step]) -> impl Iterator<Item = SimTime> {
+        let repairs = steps.iter().filter_map(|step| Some(step.time_in(self.repair_second(step, steps)?)));
+        steps.iter().map(Step::time).chain(repairs)
+    }
+
     /// When the last of some steps begins or is repaired.
     pub(super) fn last_time(&self, steps: &[Step]) -> SimTime {
-        let times = steps.iter().map(|step| step.time_in(self.repair_second(step, steps).unwrap_or(step.at)));
-        times.max().unwrap_or(SimTime::ZERO)
+        self.times(steps).max().unwrap_or(SimTime::ZERO)
     }
 
     fn target_name(&self, step: &Step) -> &str {
@@ -364,40 +370,48 @@ impl Targets {
     }
 
     /// The value of the key `fault` for a step.
-    fn fault(&self, step: &Step, kind: FaultKind) -> Value {
+    fn fault(&self, step: &Step, kind: FaultKind) -> Map<String, Value> {
         let (key, names) = host_fault(kind, self.target_name(step));
-        let mut fault = json!({ key: if let [only] = names[..] { json!(only) } else { json!(names) } });
+        let mut target = if let [only] = names[..] { json!(only) } else { json!(names) };
         if step.is_zone_outage() {
             let (zone, hosts) = (&self.zones[step.target], self.host_names(step));
             if !zone.is_declared || hosts.len() < zone.hosts.len() {
-                fault[key] = hosts.into();
+                target = hosts.into();
             }
-        } else if kind == FaultKind::SlowLink {
-            fault["by"] = format!("{SLOW_LINK_SECONDS}s").into();
         }
-        if let Some(lasts) = step.lasts {
-            fault["for"] = format!("{lasts}s").into();
+        let mut fault = Map::from_iter([(key.to_owned(), target)]);
+        if kind == FaultKind::SlowLink {
+            fault.insert("by".to_owned(), format!("{SLOW_LINK_SECONDS}s").into());
         }
+        fault.extend(step.lasts.map(|lasts| ("for".to_owned(), format!("{lasts}s").into())));
         fault
     }
 
     /// The entries of some steps, in order of time.
-    pub(super) fn entries(&self, steps: &[Step]) -> Vec<Value> {
+    pub(super) fn added_entries(&self, steps: &[Step]) -> Vec<(SimTime, AddedEntry)> {
         let mut entries = Vec::new();
         for step in steps {
             match step.kind {
-                Kind::Fault(kind) => entries.push((step.time(), "fault", self.fault(step, kind))),
+                Kind::Fault(kind) => entries.push((step.time(), AddedEntry::Fault(self.fault(step, kind)))),
                 Kind::Command(kind) => {
-                    entries.push((step.time(), "docker", self.command(step, kind, false).into()));
-                    entries.extend(
-                        self.repair_second(step, steps)
-                            .map(|at| (step.time_in(at), "docker", self.command(step, kind, true).into())),
-                    );
+                    let command = |is_repair| AddedEntry::Docker(self.command(step, kind, is_repair));
+                    entries.push((step.time(), command(false)));
+                    entries
+                        .extend(self.repair_second(step, steps).map(|at| (step.time_in(at), command(true))));
                 }
             }
         }
-        entries.sort_indirect_by_key(|(at, ..)| *at);
-        entries.into_iter().map(|(at, key, value)| json!({ "at": at.to_string(), key: value })).collect()
+        entries.sort_indirect_by_key(|(at, _)| *at);
+        entries
+    }
+
+    /// The same entries for a file.
+    pub(super) fn entries(&self, steps: &[Step]) -> Vec<Value> {
+        let written = |(at, entry): (SimTime, AddedEntry)| match entry {
+            AddedEntry::Fault(fault) => json!({ "at": at.to_string(), "fault": fault }),
+            AddedEntry::Docker(line) => json!({ "at": at.to_string(), "docker": line }),
+        };
+        self.added_entries(steps).into_iter().map(written).collect()
     }
 
     /// `at 16 s, during an update: worker-1 loses power for 60 s`. At a crash point, `change` says what has just happened.

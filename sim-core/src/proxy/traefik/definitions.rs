@@ -217,15 +217,17 @@ impl Reader<'_> {
     /// One address of each running task, or one virtual IP with `lbswarm`.
     fn destinations(&self, rng: &mut Stream, routing: &mut Routing) -> Result<Vec<Destination>, Flaw> {
         let Reader { service, surroundings, .. } = self;
+        let wanted =
+            self.option("network").or(self.options.network.as_deref()).filter(|name| !name.is_empty());
         if self.option("lbswarm").and_then(values::boolean) == Some(true) {
-            let address = self.choose(&service.virtual_ips, rng, routing);
+            let address = self.choose(&service.virtual_ips, wanted, rng, routing);
             let (address, choice) =
                 address.ok_or_else(|| (ProxyProblem::InvalidValue, "lbswarm".to_owned()))?;
             return Ok(vec![surroundings.destination(address, None).chosen_by(choice)]);
         }
         let mut destinations = Vec::new();
         for task in service.running_tasks() {
-            let address = self.choose(&task.addresses, rng, routing);
+            let address = self.choose(&task.addresses, wanted, rng, routing);
             destinations
                 .extend(address.map(|(address, choice)| {
                     surroundings.destination(address, Some(task)).chosen_by(choice)
@@ -238,16 +240,15 @@ impl Reader<'_> {
         }
     }
 
-    /// The address on the named network, or else the first one of a Go map, into which the ingress network was put first.
+    /// The address on the `wanted` network, or else the first one of a Go map, into which the ingress network was put first.
     /// With it comes the problem to blame if Traefik cannot use it.
     fn choose<'a>(
         &self,
         addresses: &'a [Address],
+        wanted: Option<&str>,
         rng: &mut Stream,
         routing: &mut Routing,
     ) -> Option<(&'a Address, ProxyProblem)> {
-        let wanted =
-            self.option("network").or(self.options.network.as_deref()).filter(|name| !name.is_empty());
         let named = addresses.iter().position(|address| Some(address.network.name()) == wanted);
         let mut choices: Vec<&Address> =
             named.map_or(addresses, |place| &addresses[place..=place]).iter().collect();

@@ -69,6 +69,8 @@ impl<'a> TraefikLabels<'a> {
     /// The key and the value of `network` or `lbswarm`, in a spelling that Traefik reads. An unknown version reads both.
     #[must_use]
     pub fn option(&self, name: &str, reads_swarm_labels: Option<bool>) -> Option<(&'a str, &'a str)> {
+        // Most services have neither, and each poll asks.
+        self.by_path.keys().find(|path| path.ends_with(name))?;
         let new = self.get(&Spelling::Swarm.key(name)).filter(|_| reads_swarm_labels != Some(false));
         new.or_else(|| self.get(&Spelling::Docker.key(name)))
     }

@@ -3,13 +3,15 @@ use std::path::Path;
 use std::sync::Arc;
 
 use indicatif::ProgressBar;
+use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
 use reports::internal::ControllerDefect;
-use scenarios::internal::{PausedRun, has_controllers};
+use scenarios::internal::{Share, has_controllers};
 use scenarios::storm::internal::{
-    Base, Bounds, CONTROLLER_RUNS, Case, Changes, CommandKind, CrashPoints, FaultKind, Forks, Outcome,
-    Properties, RECOVERY_TICKS, Report, search, search_controllers, untested,
+    Base, Bounds, CONTROLLER_RUNS, Case, CaseFork, Changes, CommandKind, CrashPoints, FaultKind, Forks,
+    Outcome, Properties, RECOVERY_TICKS, Report, search, search_controllers, untested,
 };
 use scenarios::{Scenario, ScenarioOptions, zones};
+use sim_core::internal::SortIndirect;
 
 use super::super::{scenario_folder, simulate};
 use super::finding::Findings;
@@ -23,13 +25,11 @@ use crate::{ExitStatus, output, parallel, progress};
 
 /// The beginning of the scenarios that it writes.
 const MARK: &str = "# Written by swarm-sim storm.";
-/// The events and requests of all runs together, if each had as many as the scenario itself: a few seconds.
-const WORK_MAX: u64 = 5_500_000;
 /// Reading a file, and the repairs of its faults, take about as long as so many events.
 const WORK_BESIDES: u64 = 5_000;
 /// The fewest cases that a search tries by default, however long they take.
 const RUNS_MIN: u64 = 100;
-/// The most forks that wait for a thread at a time, which bounds their memory.
+/// The most forks of one run that wait for a thread at a time, which bounds their memory.
 const FORKS_MAX: usize = 64;
 
 pub(super) fn run(
@@ -173,7 +173,7 @@ fn search_cluster(
 ) -> Report {
     let points = CrashPoints::new(base, changes);
     let runs = runs.unwrap_or_else(|| default_runs(base, &reference, &points));
-    let bar = progress::bar(0, "{bar:40} {pos} of {len} runs, {elapsed}");
+    let bar = progress::growing_bar("runs");
     parallel::run(jobs, &bar, || {
         search(base, reference, &points, base.property_count(), runs, &mut |cases| run_all(base, cases, &bar))
     })
@@ -204,7 +204,7 @@ fn search_with_controllers(
 
 /// As many runs as take a few seconds, and up to as many again for crash points.
 fn default_runs(base: &Base, reference: &Outcome, points: &CrashPoints) -> usize {
-    let runs = (WORK_MAX / (base.work + WORK_BESIDES)).max(RUNS_MIN) as usize;
+    let runs = Share::StormCases.runs(base.work + WORK_BESIDES).max(RUNS_MIN) as usize;
     let for_points = points.case_count().min(runs);
     let singles = base.single_count(reference);
     // Single faults are all tried if they fit, which must not be at the expense of the points.
@@ -212,24 +212,33 @@ fn default_runs(base: &Base, reference: &Outcome, points: &CrashPoints) -> usize
     for_others + for_points
 }
 
-/// Runs cases in the current thread pool. One thread makes all forks, so they do not depend on the number of threads.
+/// Runs cases in the current thread pool, and returns their outcomes in their order.
 fn run_all(base: &Base, cases: Vec<Case>, bar: &ProgressBar) -> Vec<Outcome> {
-    type Job = (Case, Option<Box<PausedRun>>);
-    let variant = |(case, _): &Job| format!("with these faults ({})", base.words(case).join("; "));
-    let run = |(case, fork): Job| match fork {
-        Some(fork) => Some(base.run_fork(case, *fork)),
-        None => Some(base.run(&case)),
-    };
     bar.inc_length(cases.len() as u64);
+    let groups = Forks::groups(base, cases).into_par_iter().with_max_len(1);
+    let mut outcomes: Vec<(usize, Outcome)> =
+        groups.flat_map_iter(|group| run_group(base, group, bar)).collect();
+    outcomes.sort_indirect_by_key(|(index, _)| *index);
+    outcomes.into_iter().map(|(_, outcome)| outcome).collect()
+}
+
+/// One thread makes all forks of a group, so they do not depend on the number of threads.
+fn run_group(base: &Base, cases: Vec<(usize, Case)>, bar: &ProgressBar) -> Vec<(usize, Outcome)> {
+    type Job = (usize, Case, Option<Box<CaseFork>>);
+    let variant = |(_, case, _): &Job| format!("with these faults ({})", base.words(case).join("; "));
+    let run = |(index, case, fork): Job| match fork {
+        Some(fork) => Some((index, base.run_fork(case, *fork))),
+        None => Some((index, base.run(&case))),
+    };
     let mut forks = Forks::new(base, None);
     let mut outcomes = Vec::new();
     let mut batch = Vec::new();
-    for case in cases {
+    for (index, case) in cases {
         let fork = forks.fork(&case).map(Box::new);
         if fork.is_some() && batch.len() >= FORKS_MAX {
             outcomes.extend(parallel::further_runs(std::mem::take(&mut batch), bar, variant, run));
         }
-        batch.push((case, fork));
+        batch.push((index, case, fork));
     }
     outcomes.extend(parallel::further_runs(batch, bar, variant, run));
     outcomes.into_iter().flatten().collect()

@@ -248,7 +248,7 @@ impl Attempt {
             events.extend(target_events.iter().flat_map(|index| at_new_hosts(trials, &fixed, &fix, *index)));
         }
         let forks = events.len() + 1 + shortage.forks;
-        let cases = in_parallel(events, trials.tick, |(index, mut event)| {
+        let cases = in_parallel(events, trials.meter, |(index, mut event)| {
             event.services.retain(|name| fix.changes(name));
             // A harm that only another seed has shown is tried with that seed.
             let seeded = event.original.and_then(|_| model.base_with(event.seed, has_users));

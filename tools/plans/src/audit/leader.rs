@@ -21,7 +21,7 @@ impl Trials<'_> {
         let model = self.model;
         let placements = self.placements_on_leader();
         let loss = Event { hosts: Vec::from_iter(model.leader.clone()), ..Event::of(Kind::Loss) };
-        let results = in_parallel(placements, self.tick, |(placement, moved)| {
+        let results = in_parallel(placements, self.meter, |(placement, moved)| {
             let (other, moved) = model_with(model, &placement, moved, images)?;
             let outcome = trial::run(&other, &other.base, &loss);
             Some((other, moved, outcome))

@@ -94,7 +94,7 @@ impl Shortage {
                 .iter()
                 .any(|old| (old.event, &old.service) == (case.event, &case.service) && is_lasting(old))
         };
-        let stranded = in_parallel(events, trials.tick, |(index, event)| {
+        let stranded = in_parallel(events, trials.meter, |(index, event)| {
             let outcome = trial::run(model, fixed, event);
             let cases = harm::cases(model, index, event, &outcome).into_iter();
             let without_node =

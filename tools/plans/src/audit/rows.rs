@@ -1,6 +1,7 @@
 //! Merges cases with one cause into rows, tries a remedy for each, and ranks them.
 use std::cmp::Reverse;
 
+use scenarios::internal::Meter;
 use scenarios::profile::Data;
 use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SortedMap, SortedSet};
@@ -153,7 +154,7 @@ impl Row {
 /// The rows of these cases, each with its remedy tried, and the number of trials for that.
 pub(super) fn with_remedies(trials: &Trials<'_>, cases: &[Case]) -> (Vec<Row>, usize) {
     let results =
-        in_parallel(group_into_rows(trials, cases), &|| (), |row| fix::try_remedy(trials, cases, row));
+        in_parallel(group_into_rows(trials, cases), Meter::SILENT, |row| fix::try_remedy(trials, cases, row));
     let trial_count = results.iter().map(|(_, count)| count).sum();
     (results.into_iter().flat_map(|(rows, _)| rows).collect(), trial_count)
 }

@@ -153,7 +153,7 @@ impl Trials<'_> {
             }
             self.repetitions.insert(index, Vec::new());
         }
-        let results = in_parallel(runs, self.tick, |(index, seed, has_users)| {
+        let results = in_parallel(runs, self.meter, |(index, seed, has_users)| {
             let event = &self.events[index];
             let model = self.model_of(event);
             let outcome = trial::run(model, model.base_with(seed, has_users)?, event);

@@ -1,4 +1,5 @@
 //! Which risks of an assumed cluster the same stacks do not have on a single node.
+use scenarios::internal::Meter;
 use sim_core::kernel::SortedSet;
 
 use super::model::Model;
@@ -25,9 +26,9 @@ pub(super) fn model(target: AuditTarget<'_>, options: &AuditOptions, assumed: &M
 
 impl SingleNode {
     /// Tries each event once on the `single` node, without any remedy.
-    pub(super) fn of(audit: &Audit, single: Option<&Model>, tick: &(dyn Fn() + Sync)) -> Self {
+    pub(super) fn of(audit: &Audit, single: Option<&Model>, meter: Meter<'_>) -> Self {
         let Some(model) = single else { return SingleNode::TooSmall };
-        let mut trials = Trials::new(model, tick);
+        let mut trials = Trials::new(model, meter);
         let cases = trials.add_unless_equivalent(events::all(model));
         let mut remaining = SortedSet::new();
         for row in rows::group_into_rows(&trials, &cases).iter().filter(|row| row.inherent(model).is_none()) {

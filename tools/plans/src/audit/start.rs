@@ -5,6 +5,7 @@ use std::sync::Arc;
 use scenarios::dump::internal::LocalEngine;
 use scenarios::dump::{Dump, DumpedNode, DumpedService, DumpedTask, Values};
 use scenarios::edit::yaml;
+use scenarios::internal::Meter;
 use scenarios::known_images::{self, ImagesFile};
 use scenarios::profile::Statements;
 use scenarios::sites::SiteHints;
@@ -120,7 +121,7 @@ impl Input {
             let help = "an audit needs the nodes, services and tasks: `swarm-sim dump` writes them all";
             return Err(PlanError::refused(format!("the dump has no {what}"), help));
         }
-        let mut diagnoses = Checkup::of_dump(dump, engine, &|| ()).diagnoses;
+        let mut diagnoses = Checkup::of_dump(dump, engine, Meter::SILENT).diagnoses;
         diagnoses.retain(|diagnosis| diagnosis.topic != Topic::Routes);
         let mut input = Input { dump: dump.clone(), diagnoses, ..Input::default() };
         let leads = |node: &DumpedNode| node.manager_status.as_ref().is_some_and(|status| status.leader);

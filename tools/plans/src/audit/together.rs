@@ -164,7 +164,7 @@ fn first_relapse(trials: &Trials<'_>, baseline: &[Case], rows: &[Row]) -> (Optio
         events.insert((case.event, event.hosts.clone()), event);
     }
     let forks = 1 + events.len();
-    let remaining = in_parallel(Vec::from_iter(events), trials.tick, |((index, _), event)| {
+    let remaining = in_parallel(Vec::from_iter(events), trials.meter, |((index, _), event)| {
         harm::cases(model, index, &event, &trial::run(model, &fixed, &event))
     })
     .concat();

@@ -1,10 +1,11 @@
 //! Applies the advice of a plan to the stack files.
+use scenarios::internal::Meter;
 use stacks::StackFile;
 
 use crate::error::PlanError;
 use crate::findings::{Setting, in_words};
 use crate::inputs::Question;
-use crate::plan::{PlanOptions, plan_report};
+use crate::plan::{PlanOptions, metered_plan};
 use crate::words::plain;
 
 /// The most plans of one fix. Advice can uncover a finding that further advice helps against.
@@ -53,10 +54,19 @@ pub fn fix(
     options: &PlanOptions,
     tick: &(dyn Fn() + Sync),
 ) -> Result<FixedFiles, PlanError> {
+    metered_fix(question, options, Meter::of_ticks(tick))
+}
+
+/// Like [`fix`], with a total of the runs.
+pub fn metered_fix(
+    question: &Question<'_>,
+    options: &PlanOptions,
+    meter: Meter<'_>,
+) -> Result<FixedFiles, PlanError> {
     let options = PlanOptions { is_for_files: true, ..options.clone() };
     let mut result = FixedFiles { files: question.files.to_vec(), applied: Vec::new(), version: None };
     for _ in 0..ROUNDS_MAX {
-        let report = plan_report(&Question { files: &result.files, ..question.clone() }, &options, tick)?;
+        let report = metered_plan(&Question { files: &result.files, ..question.clone() }, &options, meter)?;
         let Some(fixed) = report.fixed else { break };
         result.applied.extend(fixed.applied);
         result.files = fixed.files;

@@ -10,6 +10,7 @@ use crate::inputs::stated::ClusterFlags;
 use crate::inputs::{Inputs, Question};
 use crate::trial::{DeployingNodeTrial, End, Runs, full_name};
 use crate::words::{distinct, list, plain};
+use scenarios::internal::Meter;
 
 /// The code of the assumption that names the findings which a single node does not have.
 pub(crate) const SINGLE_NODE: &str = "single-node";
@@ -52,7 +53,7 @@ pub(super) fn on_single_node(
     let inputs = Inputs { cluster: Some(ClusterFlags::nodes(1, 0)), ..options.inputs.clone() };
     let mut prepared = question.prepare(options.images.as_ref(), &inputs, NodeSize::AsNeeded).ok()?;
     Arc::make_mut(&mut prepared.setup).extensions_mut().on_stop.extend(options.on_stop.clone());
-    let mut runs = Runs::new(&prepared, &|| ());
+    let mut runs = Runs::new(&prepared, Meter::SILENT);
     runs.add([1]);
     let is_stuck = |runs: &Runs<'_>, name: &str| runs.of(name).any(|run| matches!(run.end, End::Stuck(_)));
     if prepared.setup.hosts.len() > 1

@@ -3,6 +3,7 @@ use std::sync::Arc;
 
 use scenarios::dump::Dump;
 use scenarios::dump::internal::ErrorClass;
+use scenarios::internal::Meter;
 use scenarios::sites::calls;
 use sim_core::internal::{FailureEnd, FailureScope, TaskFailure, TaskFlag};
 use sim_core::kernel::{SortedMap, SortedSet};
@@ -53,7 +54,7 @@ pub(super) fn assume_callers_recover(prepared: &mut Prepared, diagnoses: &[Diagn
     let after = reachable_names(existing(&prepared.setup).chain(&prepared.deploy.services));
     let mut callers: Vec<&String> = after.difference(&before).map(|(caller, _)| caller).collect();
     if diagnoses.iter().any(|diagnosis| !diagnosis.callers.is_empty()) {
-        let mut runs = Runs::new(prepared, &|| ());
+        let mut runs = Runs::new(prepared, Meter::SILENT);
         runs.add(1..=1);
         let is_back = |diagnosis: &&Diagnosis| {
             let outcomes = outcomes_of(diagnosis, &runs);

@@ -7,6 +7,7 @@ use scenarios::cluster::secs;
 use scenarios::dump::internal::node_names;
 use scenarios::dump::{Dump, DumpedNode};
 use scenarios::edit::yaml;
+use scenarios::internal::Meter;
 use scenarios::known_images::ImagesFile;
 use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::{Scenario, ScenarioOptions};
@@ -43,7 +44,7 @@ pub(super) fn add_to(findings: &mut [ReportedFinding], runs: &Runs<'_>, images: 
     let service_of =
         |finding: &ReportedFinding| full_name(runs, finding.service.as_deref().unwrap_or_default());
     let cases = (1..).zip(shown).map(|(number, finding)| (number, service_of(finding), finding)).collect();
-    in_parallel(cases, &|| (), |(number, service, finding): (usize, String, &mut ReportedFinding)| {
+    in_parallel(cases, Meter::SILENT, |(number, service, finding): (usize, String, &mut ReportedFinding)| {
         let Some(witness) = finding.witness else { return };
         let outcome = &outcomes[seeds.partition_point(|seed| *seed < witness.seed)];
         let stack: String = stack_name(&prepared.deploy.stack).chars().take(32).collect();

@@ -3,6 +3,7 @@ use std::sync::Arc;
 
 use scenarios::Cluster;
 use scenarios::advice::internal::data_notes;
+use scenarios::internal::work;
 use scenarios::sites::published_ports;
 use sim_core::internal::obstacles::ObstacleTime;
 use sim_core::internal::{RestartLoop, user_options};
@@ -169,9 +170,7 @@ impl FinishedRun<'_> {
     /// Compares the cluster with the services that the stack had before.
     pub(super) fn outcome(&self, mut before: SortedMap<String, Snapshot>) -> Outcome {
         let simulation = self.cluster.simulation();
-        let requests: u64 = simulation.view().tallies().map(|(_, tally)| tally.total().sent).sum();
-        let mut outcome =
-            Outcome { work: simulation.events() + requests, start: self.start, ..Outcome::default() };
+        let mut outcome = Outcome { work: work(simulation), start: self.start, ..Outcome::default() };
         if let Some(store) = simulation.view().store() {
             let counts = [keys::TASKS_LISTED_AS_RUNNING, keys::REPLICAS_SERVING]
                 .map(|key| TaskCountHistory::of(self.recording, key));

@@ -5,6 +5,7 @@
 use std::borrow::Cow;
 
 use scenarios::Cluster;
+use scenarios::internal::work;
 use sim_core::internal::{LOOP_LENGTH_MIN, MAX_FAILURES, RestartLoop, tasks_by_replica};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::{Fact, FactRecord, Service, ServiceId, TaskId, UpdateState};
@@ -56,7 +57,7 @@ impl Forecast {
         }
         let changes = restarting.iter().filter_map(|service| last_change(service.id, &fork, start));
         Forecast {
-            work: fork.simulation().events() - cluster.simulation().events(),
+            work: work(fork.simulation()) - work(cluster.simulation()),
             last_change: changes.max().filter(|time| *time > cluster.now()),
             fates: restarting.iter().map(|service| (service.id, fates(service.id, &fork))).collect(),
         }

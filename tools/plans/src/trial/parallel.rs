@@ -1,11 +1,13 @@
 //! Runs trials on all cores.
 use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
+use scenarios::internal::Meter;
 
-/// Runs trials on all cores, and calls `tick` after each. The results are in the order of the trials.
+/// Runs trials on all cores. The results are in the order of the trials.
 pub(crate) fn in_parallel<T: Send, R: Send>(
     trials: Vec<T>,
-    tick: &(dyn Fn() + Sync),
+    meter: Meter<'_>,
     run: impl Fn(T) -> R + Sync,
 ) -> Vec<R> {
-    trials.into_par_iter().with_max_len(1).map(&run).inspect(|_| tick()).collect()
+    (meter.expect)(trials.len() as u64);
+    trials.into_par_iter().with_max_len(1).map(&run).inspect(|_| (meter.tick)()).collect()
 }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 use super::start::StartCache;
 use super::{Outcome, ServiceOutcome, Trial, in_parallel};
 use crate::inputs::Prepared;
+use scenarios::internal::Meter;
 
 /// The runs of a deployment.
 pub(crate) struct Runs<'a> {
@@ -12,18 +13,18 @@ pub(crate) struct Runs<'a> {
     /// Shared by all deployments that one plan tries.
     start_cache: Arc<StartCache>,
     /// Called after each run.
-    tick: &'a (dyn Fn() + Sync),
+    meter: Meter<'a>,
 }
 
 impl<'a> Runs<'a> {
     /// A deployment that has not run yet.
-    pub(crate) fn new(prepared: &'a Prepared, tick: &'a (dyn Fn() + Sync)) -> Self {
-        Runs { prepared, outcomes: Vec::new(), start_cache: Arc::default(), tick }
+    pub(crate) fn new(prepared: &'a Prepared, meter: Meter<'a>) -> Self {
+        Runs { prepared, outcomes: Vec::new(), start_cache: Arc::default(), meter }
     }
 
     /// The runs of another deployment to the same cluster.
     pub(crate) fn variant(&self, prepared: &'a Prepared, seeds: impl IntoIterator<Item = u64>) -> Self {
-        let mut runs = Runs { start_cache: Arc::clone(&self.start_cache), ..Runs::new(prepared, self.tick) };
+        let mut runs = Runs { start_cache: Arc::clone(&self.start_cache), ..Runs::new(prepared, self.meter) };
         runs.add(seeds);
         runs
     }
@@ -51,7 +52,7 @@ impl<'a> Runs<'a> {
 
     /// Runs `trials` in parallel, and returns their outcomes in the same order.
     pub(crate) fn all(&self, trials: Vec<Trial<'_>>) -> Vec<Outcome> {
-        in_parallel(trials, self.tick, |trial| trial.run(&self.start_cache))
+        in_parallel(trials, self.meter, |trial| trial.run(&self.start_cache))
     }
 
     /// The outcome of a service, given by its full name, in each run that has it.

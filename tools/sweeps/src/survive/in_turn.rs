@@ -1,16 +1,18 @@
 //! Loses hosts or zones one after the other, in many orders. Orders that begin alike share that part of their run, and an order ends
-//! once it is longer than all the losses that it could replace.
+//! once it cannot be worse for any service than the worst so far.
 use std::cell::LazyCell;
 use std::cmp::Reverse;
 
 use scenarios::cluster::Cluster;
+use scenarios::internal::{Meter, work};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::{Storage, constraint};
 use trials::internal::{Trial, is_under_way, remaining_obstacles};
 
+use super::bounds::{Placement, Threat, steady_services};
 use super::orders::{nth_permutation, shuffle, splitmix64};
 use super::{Experiment, FatalLoss, FatalLosses, InTurn, Orders, RECOVERY_TIME};
-use crate::end_state::running_on;
+use crate::end_state::hosts_by_service;
 use crate::serving::Lack;
 
 /// What decides on each next loss.
@@ -38,16 +40,41 @@ struct Branch<'a> {
     serving: Vec<&'a str>,
 }
 
+/// A branch at which orders part.
+struct Junction<'a, 'o, 's> {
+    branch: Branch<'a>,
+    /// The services for which a worse order may follow, each with the ways in which it can stop serving.
+    threats: Vec<(&'a str, Vec<Threat<'a>>)>,
+    /// Each next loss, with the orders that have it.
+    next_losses: std::vec::IntoIter<(String, Vec<&'o Order<'s>>)>,
+}
+
 struct Search<'a> {
     experiment: &'a Experiment,
     /// The services of which a replica could ever start without its data.
     may_leave_data: SortedSet<&'a str>,
+    /// The services for which the placement of their replicas bounds the fatal losses.
+    steady: SortedSet<String>,
     shortest: InTurn,
+    meter: Meter<'a>,
+    work: u64,
 }
 
-/// For each service, the shortest beginning of any of the orders after which it no longer serves, or is without its data. The services in
-/// `at_once` get adversarial orders.
-pub(super) fn shortest_losses(experiment: &Experiment, orders: Orders, at_once: &FatalLosses) -> InTurn {
+/// For each service, the shortest beginning of any of the orders after which it no longer serves, or is without its data, unless the
+/// `known` one is as bad. The services in `at_once` get adversarial orders. Also returns the work of the search.
+pub(super) fn shortest_losses(
+    experiment: &Experiment,
+    orders: Orders,
+    at_once: &FatalLosses,
+    known: InTurn,
+    meter: Meter<'_>,
+) -> (InTurn, u64) {
+    // "All orders" leaves no room for chance, as when an election makes managers give up a node that runs.
+    let steady = if matches!(orders, Orders::Exhaustive) {
+        SortedSet::new()
+    } else {
+        steady_services(&experiment.cluster)
+    };
     let names: Vec<&String> = experiment.domains.keys().collect();
     let orders: Vec<Order<'_>> = match orders {
         Orders::Exhaustive => (0..(1..=names.len() as u64).product())
@@ -66,11 +93,12 @@ pub(super) fn shortest_losses(experiment: &Experiment, orders: Orders, at_once: 
     let health = experiment.serving.health(cluster);
     let serving: Vec<&str> =
         cluster.services().filter(|service| health(service) != Err(Lack::Replicas)).collect();
-    let may_leave_data = serving.iter().copied().filter(|service| may_leave_data(cluster, service)).collect();
-    let mut search = Search { experiment, may_leave_data, shortest: InTurn::default() };
+    let may_leave_data = cluster.services().filter(|service| may_leave_data(cluster, service)).collect();
+    let mut search = Search { experiment, may_leave_data, steady, shortest: known, meter, work: 0 };
+    (meter.expect)(orders.len() as u64);
     let start = Branch { trial: Trial::new(experiment.base.fork()), lost: Vec::new(), serving };
     search.run(start, orders.iter().collect());
-    search.shortest
+    (search.shortest, search.work)
 }
 
 /// False if a service has no data, or if each of its tasks finds the same volume on the same node.
@@ -94,63 +122,89 @@ fn may_leave_data(cluster: &Cluster, service: &str) -> bool {
 impl<'a> Search<'a> {
     /// Follows the orders depth first, in their sequence. The short adversarial ones thus limit the random ones.
     fn run(&mut self, start: Branch<'a>, orders: Vec<&Order<'_>>) {
-        let mut pending = vec![(self.next_losses(&start, orders).into_iter(), start)];
-        while let Some((next_losses, branch)) = pending.last_mut() {
-            let Some((domain, orders)) = next_losses.next().filter(|_| self.can_improve(branch)) else {
+        let mut pending = vec![self.junction(start, orders)];
+        while let Some(junction) = pending.last_mut() {
+            let Some((domain, mut orders)) = junction.next_losses.next() else {
                 pending.pop();
                 continue;
             };
-            let mut longer = branch.clone();
-            if next_losses.len() == 0 {
-                pending.pop();
-            }
-            self.lose(&mut longer, domain);
-            if self.can_improve(&longer) {
-                pending.push((self.next_losses(&longer, orders).into_iter(), longer));
+            orders.retain(|order| {
+                let depth = junction.branch.lost.len();
+                let next =
+                    if let Order::Fixed(all) = order { &all[depth..] } else { std::slice::from_ref(&domain) };
+                let is_open = junction
+                    .threats
+                    .iter()
+                    .any(|(service, threats)| self.can_improve(service, threats, depth, next));
+                if !is_open {
+                    (self.meter.tick)();
+                }
+                is_open
+            });
+            if !orders.is_empty() {
+                let mut longer = junction.branch.clone();
+                if junction.next_losses.len() == 0 {
+                    pending.pop();
+                }
+                self.lose(&mut longer, domain);
+                pending.push(self.junction(longer, orders));
             }
         }
     }
 
-    /// Each next loss of some orders, with the orders that have it.
-    fn next_losses<'o, 's>(
-        &self,
-        branch: &Branch<'_>,
-        orders: Vec<&'o Order<'s>>,
-    ) -> Vec<(String, Vec<&'o Order<'s>>)> {
+    /// Sorts the orders that have led to a branch by their next loss.
+    fn junction<'o, 's>(&self, branch: Branch<'a>, orders: Vec<&'o Order<'s>>) -> Junction<'a, 'o, 's> {
+        let cluster = branch.trial.cluster();
+        let placement = Placement::of(self.experiment, cluster, &self.steady);
+        let mut threats = Vec::new();
+        for service in &branch.serving {
+            let of_service = placement.threats(service, &self.may_leave_data);
+            if self.can_improve(service, &of_service, branch.lost.len(), &[]) {
+                threats.push((*service, of_service));
+            }
+        }
+        let dangers = LazyCell::new(|| Dangers::of(self.experiment, &branch));
         let mut places = SortedMap::new();
         let mut groups: Vec<(String, Vec<&Order<'_>>)> = Vec::new();
         for order in orders {
             let next = match order {
+                _ if threats.is_empty() => None,
                 Order::Fixed(domains) => domains.get(branch.lost.len()).cloned(),
-                Order::Adversarial(service, target) => {
-                    self.experiment.most_dangerous(branch.trial.cluster(), service, &branch.lost, *target)
-                }
+                Order::Adversarial(service, target) => dangers.greatest(service, *target).map(str::to_owned),
             };
-            let Some(next) = next else { continue };
+            let Some(next) = next else {
+                (self.meter.tick)();
+                continue;
+            };
             let place = *places.entry(next.clone()).or_insert(groups.len());
             if place == groups.len() {
                 groups.push((next, Vec::new()));
             }
             groups[place].1.push(order);
         }
-        groups
+        drop(dangers);
+        Junction { branch, threats, next_losses: groups.into_iter() }
     }
 
-    /// True if one more loss could be as short as the shortest known for some service. Equal lengths are still compared.
-    fn can_improve(&self, branch: &Branch<'_>) -> bool {
-        let is_open = |known: &FatalLosses, service: &str| {
-            known.get(service).is_none_or(|loss| branch.lost.len() < loss.domains.len())
+    /// True if an order could be worse for a service than the worst so far, if it goes on with the `next` losses after `depth` others.
+    fn can_improve(&self, service: &str, threats: &[Threat<'_>], depth: usize, next: &[String]) -> bool {
+        let beats = |known: &FatalLosses, threat: &Threat<'_>| {
+            known.get(service).is_none_or(|loss| {
+                // Later losses cannot matter.
+                let next = &next[..next.len().min(loss.domains.len().saturating_sub(depth))];
+                (depth + threat.fewest_losses(next), Reverse(threat.lack)) < loss.rank()
+            })
         };
-        branch.serving.iter().any(|service| {
-            is_open(&self.shortest.fatal, service)
-                || self.may_leave_data.contains(service) && is_open(&self.shortest.without_data, service)
-        })
+        threats.iter().any(|threat| beats(&self.shortest.fatal, threat))
+            || self.may_leave_data.contains(service)
+                && beats(&self.shortest.without_data, &Threat::of_any_loss(Lack::Data))
     }
 
     /// Loses a failure domain, lets the cluster recover, and notes the services that no longer serve or are without their data.
     fn lose(&mut self, branch: &mut Branch<'a>, domain: String) {
         let Experiment { serving, seed, domains, .. } = self.experiment;
         let Branch { trial, lost, serving: services } = branch;
+        let work_before = work(trial.cluster().simulation());
         trial.crash(domains[&domain].clone());
         lost.push(domain);
         trial.run_for(RECOVERY_TIME);
@@ -159,13 +213,11 @@ impl<'a> Search<'a> {
             let _ = trial.wait();
         }
         let cluster = trial.cluster();
+        self.work += work(cluster.simulation()) - work_before;
         let health = serving.health(cluster);
         let remaining = LazyCell::new(|| remaining_obstacles(&cluster.recording()));
         let keep_if_shorter = |shortest: &mut FatalLosses, service: &str, lack: Lack| {
-            let is_shorter = |known: &FatalLoss| {
-                (lost.len(), Reverse(lack), &*lost)
-                    < (known.domains.len(), Reverse(known.lack), &known.domains)
-            };
+            let is_shorter = |known: &FatalLoss| (lost.len(), Reverse(lack)) < known.rank();
             if shortest.get(service).is_none_or(is_shorter) {
                 let obstacle =
                     serving.owner(service, lack).and_then(|owner| Some(remaining.get(owner)?.obstacle));
@@ -186,30 +238,48 @@ impl<'a> Search<'a> {
     }
 }
 
-impl Experiment {
-    /// The next loss of an adversarial order for a service.
-    fn most_dangerous(
-        &self,
-        cluster: &Cluster,
-        service: &str,
-        lost: &[String],
-        target: Target,
-    ) -> Option<String> {
-        let managers = cluster.managers();
-        let running = running_on(cluster, service);
-        let has_leader = cluster.leader().is_some();
-        let danger = |members: &[String]| {
-            let manages = has_leader && members.iter().any(|host| managers.contains(&host.as_str()));
-            let has_task = members.iter().any(|host| running.contains(host));
-            match target {
-                Target::Managers => (manages, has_task),
-                Target::Tasks => (has_task, manages),
-            }
+/// What the loss of each remaining failure domain would take away.
+struct Dangers<'a> {
+    /// Each domain, and whether it has a manager while there is a leader.
+    remaining: Vec<(&'a str, bool)>,
+    /// The domains with a running task of each service.
+    with_tasks: SortedMap<&'a str, SortedSet<&'a str>>,
+}
+
+impl<'a> Dangers<'a> {
+    fn of(experiment: &'a Experiment, branch: &'a Branch<'_>) -> Self {
+        let cluster = branch.trial.cluster();
+        let domains_of = |hosts: Vec<&str>| -> SortedSet<&str> {
+            hosts.into_iter().filter_map(|host| Some(experiment.domain_of_host.get(host)?.as_str())).collect()
         };
-        let left = self.domains.iter().filter(|(name, _)| !lost.contains(name));
-        left.max_by_key(|(_, members)| danger(members)).map(|(name, _)| name.clone())
+        let managing = domains_of(if cluster.leader().is_some() { cluster.managers() } else { Vec::new() });
+        let remaining = experiment.domains.keys().filter(|name| !branch.lost.contains(name));
+        let mut with_tasks = SortedMap::new();
+        for (id, hosts) in hosts_by_service(cluster) {
+            let service = cluster.objects().service(id).filter(|service| !service.removed);
+            with_tasks.extend(service.map(|service| (service.name.as_str(), domains_of(hosts))));
+        }
+        Dangers {
+            remaining: remaining.map(|name| (name.as_str(), managing.contains(name.as_str()))).collect(),
+            with_tasks,
+        }
     }
 
+    /// The next loss of an adversarial order for a service.
+    fn greatest(&self, service: &str, target: Target) -> Option<&'a str> {
+        let with_tasks = self.with_tasks.get(service);
+        let danger = |(domain, manages): &&(&str, bool)| {
+            let has_task = with_tasks.is_some_and(|domains| domains.contains(domain));
+            match target {
+                Target::Managers => (*manages, has_task),
+                Target::Tasks => (has_task, *manages),
+            }
+        };
+        self.remaining.iter().max_by_key(danger).map(|(domain, _)| *domain)
+    }
+}
+
+impl Experiment {
     /// True if a service does not serve, and a task of it is on its way.
     fn is_recovering(&self, cluster: &Cluster) -> bool {
         let health = self.serving.health(cluster);

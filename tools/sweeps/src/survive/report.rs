@@ -1,4 +1,5 @@
 //! What the services survive, as text and as JSON.
+use std::ops::Range;
 
 use reports::document::{Block, terminal};
 use reports::internal::{breakdown_json, breakdown_text, obstacle_label};
@@ -47,6 +48,13 @@ impl Survival {
         let remarks = self.remarks();
         if !remarks.is_empty() {
             blocks.extend(remarks.into_iter().map(Block::plain).chain([Block::Gap]));
+        }
+        if !self.untried_seeds.is_empty() {
+            let Range { start, end } = self.untried_seeds;
+            let untried = counted(end - start, "seed");
+            blocks.push(Block::plain(format!(
+                "Left out to save time: {untried}. `--seeds 0..{end}` tries all."
+            )));
         }
         blocks.extend([Block::faint(self.what_was_tried()), Block::faint(self.definitions())]);
         blocks
@@ -254,6 +262,7 @@ impl Survival {
             "survives": self.weakest().map(|weakest| weakest.at_once.domains.len() - 1),
             "services": self.services.iter().map(service).collect::<Value>(),
             "seeds": self.seeds,
+            "untried_seeds": self.untried_seeds.end - self.untried_seeds.start,
             "all_orders": matches!(self.orders, Orders::Exhaustive),
         })
     }

@@ -1,5 +1,6 @@
 //! Finds the audit's fix for what costs each site most, and runs the year again with it.
 use reports::internal::{SiteCost, SiteFix, SiteFixes, SiteImpact, SiteMeter, SiteObstacle};
+use scenarios::internal::Meter;
 use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
 use scenarios::{Cluster, Scenario, ScenarioOptions};
 use sim_core::internal::SortIndirect;
@@ -66,7 +67,7 @@ impl Year {
         if impacts.is_empty() {
             return fixes;
         }
-        let audit = audit_of(&self.model, &self.options, &|| ());
+        let audit = audit_of(&self.model, &self.options, Meter::SILENT);
         let changes: Vec<Option<Change>> =
             impacts.iter().map(|impact| Change::against(&audit, impact)).collect();
         let mut candidates: Vec<&Vec<String>> = Vec::new();
@@ -75,7 +76,7 @@ impl Year {
                 candidates.push(commands);
             }
         }
-        let results = in_parallel(candidates, &|| (), |commands| {
+        let results = in_parallel(candidates, Meter::SILENT, |commands| {
             Some((commands, self.availabilities_with(commands, options)?))
         });
         let results: SortedMap<_, _> = results.into_iter().flatten().collect();

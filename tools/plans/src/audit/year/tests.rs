@@ -5,6 +5,7 @@
 use std::ops::Range;
 
 use reports::internal::{Leadership, SiteImpact, SiteMeter};
+use scenarios::internal::Meter;
 use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
 use scenarios::{Scenario, ScenarioOptions};
 use sim_core::kernel::{SimTime, Stream};
@@ -93,7 +94,7 @@ fn crashes(outcome: &RunOutcome) -> Vec<(String, u64)> {
 #[test]
 fn series_and_parallel_designs_match_their_closed_forms() {
     const HOURS: u64 = 50;
-    let results = in_parallel(seeds(), &|| (), |seed| {
+    let results = in_parallel(seeds(), Meter::SILENT, |seed| {
         let sizes = [&[1][..], &[1, 1], &[2], &[2, 1], &[1, 1, 1, 1], &[2, 2], &[1, 3]][seed as usize % 7];
         let mut tiers: Vec<Range<u64>> = Vec::new();
         for size in sizes {
@@ -183,7 +184,7 @@ fn a_site_is_no_more_available_than_its_needs_and_no_fix_lowers_it() {
     const HOURS: u64 = 480;
     /// A change of placement moves a failover or two.
     const NOISE: f64 = 120.0 / (HOURS * HOUR) as f64;
-    let results = in_parallel(seeds(), &|| (), |seed| {
+    let results = in_parallel(seeds(), Meter::SILENT, |seed| {
         let stack = generated_stack(seed);
         let year = year(&stack, 240);
         let outcome = run(&year, &options(seed, HOURS));
@@ -202,7 +203,7 @@ fn a_site_is_no_more_available_than_its_needs_and_no_fix_lowers_it() {
         let with = |commands: &[String], seed| {
             Some(year.availabilities_with(commands, &options(seed, HOURS))?[&impact.site.name].to_f64())
         };
-        let risks = audit_of(&year.model, &year.options, &|| ()).risks;
+        let risks = audit_of(&year.model, &year.options, Meter::SILENT).risks;
         let fixes: SortedSet<Vec<String>> =
             risks.into_iter().filter_map(|risk| Some(risk.fix?.tried)).collect();
         for commands in &fixes {
@@ -267,10 +268,10 @@ fn careful_stack(seed: u64) -> Value {
 
 #[test]
 fn no_stack_passes_its_audit_without_a_warning_while_its_year_is_below_99_percent() {
-    let results = in_parallel(seeds(), &|| (), |seed| {
+    let results = in_parallel(seeds(), Meter::SILENT, |seed| {
         let stack = careful_stack(seed);
         let year = year(&stack, 30 * 24);
-        if audit_of(&year.model, &year.options, &|| ()).level() > Some(Level::Note) {
+        if audit_of(&year.model, &year.options, Meter::SILENT).level() > Some(Level::Note) {
             return None;
         }
         let outcome = run(&year, &options(seed, 365 * 24));
