@@ -99,6 +99,7 @@ pub(crate) struct SimulatedCluster {
     /// True if the end of a second of traffic is in the queue.
     second_awaited: bool,
     service_events: proxies::ServiceEvents,
+    listing: Option<proxies::Listing>,
     /// True if proxies do not poll, because nobody asks for their routes.
     pub(crate) omits_proxies: bool,
     /// The entries of the timeline that are still to come, by time and place.

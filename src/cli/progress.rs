@@ -9,7 +9,7 @@ use std::time::{Duration, Instant};
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle, WeakProgressBar};
 use scenarios::Scenario;
 use scenarios::internal::Meter;
-use scenarios::runner::RunObserver;
+use scenarios::runner::{RunObserver, StateHashes};
 use sim_core::Simulation;
 use sim_core::internal::measure::SeriesOptions;
 use sim_core::kernel::SimTime;
@@ -116,7 +116,8 @@ impl Drop for RunBar {
     }
 }
 
-/// Adds the time series to the progress and the omissions of another observer, if there are requests whose latency they show.
+/// Adds the time series to the progress and the omissions of another observer, if there are requests whose latency they show. No
+/// state is hashed.
 pub(crate) struct WithLatency<O>(pub(crate) O);
 
 impl<O: RunObserver> RunObserver for WithLatency<O> {
@@ -126,6 +127,10 @@ impl<O: RunObserver> RunObserver for WithLatency<O> {
 
     fn slice_over(&mut self, simulation: &Simulation) {
         self.0.slice_over(simulation);
+    }
+
+    fn state_hashes(&self) -> StateHashes {
+        StateHashes::None
     }
 
     fn omits_repetitions_from(&self) -> Option<usize> {
@@ -141,8 +146,8 @@ impl<O: RunObserver> RunObserver for WithLatency<O> {
 pub(crate) struct VirtualTime<'a>(pub(crate) &'a ProgressBar);
 
 impl RunObserver for VirtualTime<'_> {
-    fn needs_all_state_hashes(&self) -> bool {
-        false
+    fn state_hashes(&self) -> StateHashes {
+        StateHashes::Last
     }
 
     fn reached(&mut self, time: SimTime) {

@@ -4,8 +4,21 @@ use reports::internal::{counterfactual, is_long_run, series_for_further_runs, wa
 use scenarios_core::Scenario;
 use scenarios_core::internal::{Fork, Purpose, work};
 use scenarios_core::runner::RunOutcome;
-use sim_core::internal::Counterfactual;
+use sim_core::Recording;
+use sim_core::internal::{Counterfactual, FaultKind, Faults, Omitted};
 use sim_core::kernel::SortedSet;
+use sim_core::model::Fact;
+
+/// The most runs that lack the same commands and faults, at different times. Their further repetitions stay unchecked.
+const ALIKE_MAX: usize = 3;
+
+/// What a run lacks, without its time.
+#[derive(PartialEq)]
+enum Kind<'a> {
+    Command(&'a str),
+    Fault(&'a FaultKind),
+    Other(Omitted),
+}
 
 /// Adds to a run, which must have kept its facts, the further runs that its reports need to check its causes. They take at most half
 /// of the budget, and [`search`](super::search()) gets the rest. `run` calls a function for each of
@@ -30,7 +43,9 @@ pub fn check_causes(
             return;
         }
         let wanted = wanted_experiments(&outcome.recording, |without| {
-            tried.len() < budget && tried.insert(without.clone())
+            tried.len() < budget
+                && count_alike(without, &tried, &outcome.recording) < ALIKE_MAX
+                && tried.insert(without.clone())
         });
         if wanted.is_empty() {
             return;
@@ -38,4 +53,16 @@ pub fn check_causes(
         let finish = |fork: Fork| fork.run().map(|(without, run)| counterfactual(without, &run));
         new_runs = run(Fork::all(wanted, scenario, outcome, series), finish);
     }
+}
+
+/// How many of the `tried` runs lack the same kinds of parts as this one.
+fn count_alike(without: &[Omitted], tried: &SortedSet<Vec<Omitted>>, recording: &Recording) -> usize {
+    let kind = |part: &Omitted| {
+        let Omitted::Entry(id) = part else { return Kind::Other(*part) };
+        if let Some(Fact::Command { line, .. }) = recording.fact(*id).map(|record| &record.fact) {
+            return Kind::Command(line);
+        }
+        recording.census.faults().get(*id).map_or(Kind::Other(*part), |fault| Kind::Fault(&fault.kind))
+    };
+    tried.iter().filter(|other| other.iter().map(kind).eq(without.iter().map(kind))).count()
 }

@@ -26,6 +26,8 @@ pub enum Share {
     PlanSeeds,
     /// The cases of a storm around a file. Its crash points can take as much again.
     StormCases,
+    /// The requests that an audit sends while single hosts are lost or drained.
+    AuditedHosts,
     /// The losses of `survive`.
     Losses,
 }
@@ -39,6 +41,7 @@ impl Share {
             Share::CausesAndAdvice => WORK_MAX - Share::Ties.work_max(),
             Share::PlanSeeds => 250_000,
             Share::StormCases => 5_500_000,
+            Share::AuditedHosts => 2_000_000,
             Share::Losses => WORK_MAX,
         }
     }

@@ -79,10 +79,10 @@ pub trait RunObserver {
         false
     }
 
-    /// False if only the last state hash is read. Those at the times of expectations are then left out.
+    /// The state hashes that are read. The others are left out.
     #[doc(hidden)]
-    fn needs_all_state_hashes(&self) -> bool {
-        true
+    fn state_hashes(&self) -> StateHashes {
+        StateHashes::All
     }
 
     /// True if the capture must have every message between agents and managers, as for the drawing of the essay.
@@ -101,6 +101,24 @@ pub trait RunObserver {
     /// keeps all facts. The observer sees every fact in either case.
     fn omits_repetitions_from(&self) -> Option<usize> {
         None
+    }
+}
+
+/// Which state hashes a run computes. As an observer, it observes nothing.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub enum StateHashes {
+    /// Those at the times of expectations, and at the end.
+    All,
+    /// The one at the end.
+    Last,
+    /// None. The run cannot be printed with its verdict.
+    None,
+}
+
+impl RunObserver for StateHashes {
+    fn state_hashes(&self) -> StateHashes {
+        *self
     }
 }
 

@@ -40,7 +40,8 @@ pub fn profiles<'a>(setup: &'a Setup, image: &'a str) -> impl Iterator<Item = &'
         let cached = if usual.missing { profile.cached } else { usual.cached };
         !std::ptr::eq(*profile, usual) && ImageProfile { cached, ..(*profile).clone() } != *usual
     };
-    [usual].into_iter().chain(setup.hosts.ids().map(|host| setup.images.profile(image, host)).filter(differs))
+    let hosts = setup.images.differs_by_host(image).then(|| setup.hosts.ids()).into_iter().flatten();
+    [usual].into_iter().chain(hosts.map(|host| setup.images.profile(image, host)).filter(differs))
 }
 
 /// How long the health check of a service needs to give up a task. None if it has no check.

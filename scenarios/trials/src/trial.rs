@@ -92,6 +92,11 @@ impl Trial {
         source
     }
 
+    /// Leaves out the work that only requests would notice. None may be sent from now on.
+    pub fn omit_routing(&mut self) {
+        self.cluster.omit_routing();
+    }
+
     /// Does something to the cluster.
     ///
     /// # Errors

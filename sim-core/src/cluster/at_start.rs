@@ -72,6 +72,7 @@ impl SimulatedCluster {
             fast_forward: None,
             skipped_events: 0,
             omits_proxies: false,
+            listing: None,
             gossip_bridge: super::gossip::GossipBridge::default(),
             traffic: TrafficEngine::new(&setup, &mut streams),
             programs: super::programs::Programs::of(&setup),

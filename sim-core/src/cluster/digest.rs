@@ -33,6 +33,7 @@ impl StateDigest for SimulatedCluster {
             // The proxies have the polls that follow from them.
             service_events: _,
             omits_proxies: _,
+            listing: _,
             awaited: _,
             added_commands: _,
             command_details: _,

@@ -41,9 +41,9 @@ pub(super) struct GossipBridge {
     /// An empty list, kept for the next news.
     #[digest(skip = "empty between events")]
     spare: Vec<News>,
-    /// The number of changes that nodes have learned.
+    /// The number of changes that nodes have learned, and of the events of gossip that has ended.
     #[digest(skip = "it only measures work")]
-    learned: u64,
+    steps: u64,
 }
 
 /// A change of a record, and the host that has learned of it.
@@ -152,7 +152,13 @@ impl SimulatedCluster {
 
     /// The number of gossip's events, and of the changes that nodes have learned from them.
     pub(crate) fn gossip_steps(&self) -> u64 {
-        self.gossip_bridge.gossip.as_ref().map_or(0, Gossip::events) + self.gossip_bridge.learned
+        self.gossip_bridge.gossip.as_ref().map_or(0, Gossip::events) + self.gossip_bridge.steps
+    }
+
+    /// Drops all gossip. Nodes keep what they know.
+    pub(crate) fn end_gossip(&mut self) {
+        self.gossip_bridge.steps = self.gossip_steps();
+        self.gossip_bridge.gossip = None;
     }
 
     /// Lets gossip pause for a jump of fast-forward.
@@ -166,7 +172,7 @@ impl SimulatedCluster {
         gossip.take_notices();
         let mut news = std::mem::take(&mut self.gossip_bridge.spare);
         gossip.swap_changes(&mut news);
-        self.gossip_bridge.learned += news.len() as u64;
+        self.gossip_bridge.steps += news.len() as u64;
         let mut backend_changes: Vec<BackendChange> = Vec::new();
         let mut changes = news.drain(..).peekable();
         while let Some((_, host, change)) = changes.next() {

@@ -8,8 +8,7 @@ use crate::kernel::SimDuration;
 use crate::model::{ExtendedFact, FactId, HostId, NetworkId, ProxyProblem, ServiceId, TaskId};
 use crate::node::Engine;
 use crate::protocol::{Effects, Event, NetworkOrder};
-use crate::proxy::{Destination, Informant, Owner, RunningProxy, Surroundings, catalog};
-use crate::store::Store;
+use crate::proxy::{Destination, Informant, ListedService, Owner, RunningProxy, Surroundings, catalog};
 
 /// How soon a frozen proxy is asked again whether it can poll.
 const FROZEN_PAUSE: SimDuration = SimDuration::from_secs(1);
@@ -23,6 +22,22 @@ pub(super) struct ServiceEvents {
     committed: u64,
     /// The number of services then, and the sum of their versions.
     versions: (usize, u64),
+}
+
+/// The services that the latest poll has listed. Other polls get the same list until the store changes.
+#[derive(Clone, Debug)]
+pub(super) struct Listing {
+    version: StoreVersion,
+    services: Arc<[ListedService]>,
+}
+
+/// Tells the states of all stores apart.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct StoreVersion {
+    leader: HostId,
+    applied_index: u64,
+    /// Of all logs, because a new swarm reuses the indices.
+    committed_entries: u64,
 }
 
 impl SimulatedCluster {
@@ -98,15 +113,18 @@ impl SimulatedCluster {
         }
         let mut proxy = self.traffic.proxies.remove(&task).expect("the proxy runs");
         let routes = self.fast_forward.is_some().then(|| proxy.routes());
-        let host = self.host(proxy.host);
-        let facts = if host.frozen.is_some() {
+        let facts = if self.host(proxy.host).frozen.is_some() {
             proxy.next_poll = Some(now + FROZEN_PAUSE);
             Vec::new()
         } else {
             let causes = &effects.history.causes;
             let changed_by =
                 |service: ServiceId| causes.spec_change(service).map_or(FactId::START, |(id, _)| id);
-            let services = self.informant(&proxy).map(|store| store.map(|store| catalog(store, &changed_by)));
+            let committed = effects.history.committed();
+            let services = self
+                .informant(&proxy)
+                .map(|leader| Some(self.list_services(leader?, committed, &changed_by)));
+            let host = self.host(proxy.host);
             let is_attached = |network| host.mesh.is_attached(task, network);
             let on = proxy.host;
             let resolve = |name: &str| self.resolve_for(on, task, name, &changed_by);
@@ -136,6 +154,24 @@ impl SimulatedCluster {
         }
     }
 
+    /// The services in the store of a leader.
+    fn list_services(
+        &mut self,
+        leader: HostId,
+        committed_entries: u64,
+        changed_by: &dyn Fn(ServiceId) -> FactId,
+    ) -> Arc<[ListedService]> {
+        let manager = self.host(leader).node.manager.as_ref().expect("a leader is a manager");
+        let version =
+            StoreVersion { leader, applied_index: manager.raft().applied_index(), committed_entries };
+        if let Some(listing) = self.listing.as_ref().filter(|listing| listing.version == version) {
+            return Arc::clone(&listing.services);
+        }
+        let services: Arc<[ListedService]> = catalog(manager.store(), changed_by).into();
+        self.listing = Some(Listing { version, services: Arc::clone(&services) });
+        services
+    }
+
     /// The fault that makes a poll on a host fail.
     fn hindrance(&self, id: HostId, problem: ProxyProblem, effects: &Effects) -> Option<FactId> {
         let between = |manager| effects.outages.cause(id, manager, effects.now());
@@ -149,29 +185,30 @@ impl SimulatedCluster {
         }
     }
 
-    /// The store that answers the poll of a proxy. None if it asks no engine.
-    fn informant(&self, proxy: &RunningProxy) -> Result<Option<&Store>, ProxyProblem> {
+    /// The leader that answers the poll of a proxy. None if it asks no engine.
+    fn informant(&self, proxy: &RunningProxy) -> Result<Option<HostId>, ProxyProblem> {
         match proxy.conduct.asks {
             Informant::Resolver => Ok(None),
-            Informant::OwnEngine => self.leader_store(proxy.host).map(Some),
+            Informant::OwnEngine => self.answering_leader(proxy.host).map(Some),
             Informant::AnyManager => {
                 let reachable =
                     self.managers().filter(|(host, _)| self.net.data_link(proxy.host, *host).is_ok());
-                let mut answers = reachable.map(|(host, _)| self.leader_store(host));
+                let mut answers = reachable.map(|(host, _)| self.answering_leader(host));
                 let first = answers.next().unwrap_or(Err(ProxyProblem::NoEngine));
                 first.or_else(|problem| answers.find_map(Result::ok).ok_or(problem)).map(Some)
             }
         }
     }
 
-    /// The store of the leader that answers the engine of a host.
-    fn leader_store(&self, id: HostId) -> Result<&Store, ProxyProblem> {
+    /// The leader that answers the engine of a host.
+    fn answering_leader(&self, id: HostId) -> Result<HostId, ProxyProblem> {
         let host = self.host(id);
         let problem = match self.reach(id) {
             LeaderAnswer::Answered => {
                 let leader = host.node.manager.as_ref().and_then(|manager| manager.answering_host());
-                let leader = leader.and_then(|leader| self.host(leader).node.manager.as_ref());
-                return leader.map(|leader| leader.store()).ok_or(ProxyProblem::NoLeader);
+                return leader
+                    .filter(|leader| self.host(*leader).node.manager.is_some())
+                    .ok_or(ProxyProblem::NoLeader);
             }
             LeaderAnswer::Refused(_) if host.power != Power::On || host.engine() == Engine::Down => {
                 ProxyProblem::NoEngine

@@ -16,14 +16,16 @@ impl Simulation {
         }
     }
 
-    /// Leaves out the polls of proxies, and gossip unless tasks can notice that. Tasks run as always, but no request can be sent. Call
-    /// this before the run.
+    /// Leaves out the polls of proxies, and gossip unless tasks can notice that. Tasks run as always, but no request may be sent
+    /// from now on.
     #[doc(hidden)]
     pub fn omit_routing(&mut self) {
         self.cluster.omits_proxies = true;
+        self.cluster.traffic.proxies.clear();
         let has_needs = self.cluster.setup.programs.values().any(|program| program.needs != Needs::default());
         if !has_needs && !self.cluster.setup.without_gossip && self.cluster.net.are_smooth() {
             Arc::make_mut(&mut self.input_mut().released).without_gossip = true;
+            self.cluster.end_gossip();
         }
     }
 

@@ -19,7 +19,7 @@ use reports::{
 };
 use scenarios::kubernetes::{self, Comparison};
 use scenarios::reporting::{answer_input, finished_run};
-use scenarios::runner::{self, RunObserver, RunOptions, RunOutcome};
+use scenarios::runner::{self, RunObserver, RunOptions, RunOutcome, StateHashes};
 use scenarios::ties::{Scope, TieCheck, TieEffects};
 use scenarios::{NoSuchTask, Scenario, ScenarioOptions, library};
 use sim_core::internal::measure::SeriesOptions;
@@ -422,8 +422,8 @@ impl RunObserver for ProgressAndTrace {
         self.bar.slice_over(simulation);
     }
 
-    fn needs_all_state_hashes(&self) -> bool {
-        self.prints_all_hashes
+    fn state_hashes(&self) -> StateHashes {
+        if self.prints_all_hashes { StateHashes::All } else { StateHashes::Last }
     }
 
     fn needs_capture(&self) -> bool {

@@ -52,7 +52,7 @@ impl PausedRun {
         Some(PausedRun { state: state.into_owned(), added: Vec::new() })
     }
 
-    /// Leaves out the work that only requests would notice. Call this at time zero.
+    /// Leaves out the work that only requests would notice.
     pub fn omit_routing(&mut self) {
         self.state.cluster.omit_routing();
     }

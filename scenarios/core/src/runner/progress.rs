@@ -11,7 +11,7 @@ use sim_core::{Simulation, View};
 
 use super::condition::objectives;
 use super::judge::Judge;
-use super::{ALL_FACTS_MAX, NoRunObserver, RunObserver, RunOptions, RunOutcome};
+use super::{ALL_FACTS_MAX, RunObserver, RunOptions, RunOutcome, StateHashes};
 use crate::Scenario;
 use crate::cluster::{Cluster, Trial, Watcher};
 use crate::controllers::has_controllers;
@@ -43,9 +43,9 @@ pub struct Unmet {
     pub condition: Option<(usize, String)>,
 }
 
-/// Runs a scenario, and returns for each expectation what it saw if it failed before the end.
+/// Runs a scenario without state hashes, and returns for each expectation what it saw if it failed before the end.
 pub fn run_for_unmet(scenario: &Scenario, locale: Locale) -> (RunOutcome, Vec<Option<Unmet>>) {
-    let mut observer = NoRunObserver;
+    let mut observer = StateHashes::None;
     let mut run = ScenarioRun::new(scenario, RunOptions::default(), &mut observer);
     while run.next_slice() {}
     let unmet = run.state.judge.unmet();
@@ -65,8 +65,10 @@ impl<'a> ScenarioRun<'a> {
     /// A run that has not started.
     pub fn new(scenario: &'a Scenario, options: RunOptions, observer: &'a mut dyn RunObserver) -> Self {
         let mut state = RunState::new(scenario, Arc::new(scenario.setup.clone()), scenario.seed, options);
-        if !observer.needs_all_state_hashes() {
-            state.hashed.retain(|time| *time == scenario.setup.until);
+        match observer.state_hashes() {
+            StateHashes::All => {}
+            StateHashes::Last => state.hashed.retain(|time| *time == scenario.setup.until),
+            StateHashes::None => state.hashed.clear(),
         }
         if observer.needs_messages() {
             state.cluster.capture_messages();

@@ -195,10 +195,12 @@ impl Search<'_> {
 
     /// A user interface is assumed to need the backend of its stack. Browsers may call that, so the two need no common network.
     fn assume_backends(&mut self, interface: &ServiceCreate) {
+        if !self.is_open(interface) {
+            return;
+        }
         let mut backends: Vec<&ServiceCreate> = self.services.values().copied().collect();
         backends.retain(|backend| {
-            self.is_open(interface)
-                && stack_of(&interface.spec) == stack_of(&backend.spec)
+            stack_of(&interface.spec) == stack_of(&backend.spec)
                 && is_interface_of(&interface.spec, &backend.spec)
         });
         for backend in backends {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use reports::internal::{Untested, VerdictNotes};
 use scenarios_core::edit::{self, yaml};
 use scenarios_core::internal::work;
-use scenarios_core::runner::{self, RunOptions, RunOutcome, Verdict};
+use scenarios_core::runner::{self, RunOptions, RunOutcome, StateHashes, Verdict};
 use scenarios_core::sites::{SiteList, sites_of_cluster};
 use scenarios_core::{Cluster, Scenario, ScenarioErrors, When};
 use serde_json::Value;
@@ -87,7 +87,7 @@ pub struct Base {
     /// Which steps can be added.
     pub bounds: Bounds,
     pub(super) properties: Properties,
-    is_stack: bool,
+    pub(super) is_stack: bool,
     /// What the cases expect instead of the file, if that is their survival.
     pub survival: Vec<Survival>,
     /// The services of which survival asks nothing: jobs, other programs that end with success, and those without replicas.
@@ -148,7 +148,7 @@ impl Base {
         let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
         let is_whole = !is_rewritten || !is_stack && scenario.expectations.is_empty();
         let own = if is_whole { &scenario } else { &parse(&text)? };
-        let run = runner::run_for_story(own, options, &mut runner::NoRunObserver);
+        let run = runner::run_for_story(own, options, &mut StateHashes::None);
         let mut started = started(&run);
         started.values_mut().for_each(|start| *start = ready.unwrap_or(0).max(*start));
         let starts = first_step_seconds(started.values().copied().collect());
@@ -191,7 +191,7 @@ impl Base {
             let own_run = runner::run(
                 &base.read(&base.text(&Case::default())),
                 RunOptions::default(),
-                &mut runner::NoRunObserver,
+                &mut StateHashes::None,
             );
             let about_downtime = base.survival.iter_mut().filter(|survival| survival.need == Need::Replica);
             about_downtime.for_each(|survival| survival.allow_downtime_of(&own_run.recording));

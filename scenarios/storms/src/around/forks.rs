@@ -6,7 +6,7 @@ use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::FactRecord;
-use sim_core::model::setup::Stimulus;
+use sim_core::model::setup::{Stimulus, TimelineEntry};
 
 use super::base::{Base, Properties};
 use super::case::Case;
@@ -78,8 +78,14 @@ impl<'a> Forks<'a> {
 
     fn can_fork(&self, case: &Case) -> bool {
         let setup = &self.base.scenario.setup;
-        let meets_own_entry =
-            |time: SimTime| setup.timeline.binary_search_by_key(&time, |entry| entry.at).is_ok();
+        let meets_own_entry = |time: SimTime| {
+            let later = &setup.timeline[setup.timeline.partition_point(|entry| entry.at < time)..];
+            // The cases of a stack lack its requests.
+            later
+                .iter()
+                .take_while(|entry| entry.at == time)
+                .any(|entry| !self.base.is_stack || !is_traffic(entry))
+        };
         // The commands of a harness would get other ids than beside a file.
         case.may_fork
             && (self.harness.is_none() || case.is_at_point())
@@ -90,13 +96,16 @@ impl<'a> Forks<'a> {
     fn start(&self, end: SimTime) -> Option<PausedRun> {
         let scenario = self.base.without_steps(end);
         let mut run = PausedRun::new(&scenario, self.harness)?;
-        let has_requests =
-            scenario.setup.timeline.iter().any(|entry| matches!(entry.stimulus, Stimulus::Traffic(_)));
+        let has_requests = scenario.setup.timeline.iter().any(is_traffic);
         if self.base.properties == Properties::Survival && self.harness.is_none() && !has_requests {
             run.omit_routing();
         }
         Some(run)
     }
+}
+
+fn is_traffic(entry: &TimelineEntry) -> bool {
+    matches!(entry.stimulus, Stimulus::Traffic(_))
 }
 
 impl RunObserver for Past {

@@ -1,6 +1,6 @@
 //! What a search notes while a case runs.
 
-use scenarios_core::runner::RunObserver;
+use scenarios_core::runner::{RunObserver, StateHashes};
 use sim_core::View;
 use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::metrics::ObjectIndex;
@@ -31,6 +31,10 @@ impl CaseObserver {
 }
 
 impl RunObserver for CaseObserver {
+    fn state_hashes(&self) -> StateHashes {
+        StateHashes::None
+    }
+
     fn fact(&mut self, record: &FactRecord, objects: &ObjectIndex) {
         self.moments.add(record);
         self.steps.fact(record, objects);
@@ -49,6 +53,10 @@ pub(super) struct ReferenceObserver {
 }
 
 impl RunObserver for ReferenceObserver {
+    fn state_hashes(&self) -> StateHashes {
+        StateHashes::None
+    }
+
     fn fact(&mut self, record: &FactRecord, objects: &ObjectIndex) {
         self.moments.add(record);
         self.changes.fact(record, objects);

@@ -7,7 +7,7 @@ use reports::phrases::{joined, list};
 use reports::{counted, plural, why};
 use scenarios::internal::run_for_unmet;
 use scenarios::reporting::finished_run;
-use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
+use scenarios::runner::{self, RunOptions, RunOutcome, StateHashes};
 use scenarios::storm::internal::{Base, Case, Need, Report};
 use scenarios::{ExpectationSubject, ExtendedCondition, NodeCondition, Scenario};
 use sim_core::internal::SortIndirect;
@@ -274,7 +274,7 @@ fn run_with_facts(scenario: &Scenario, until: Option<SimTime>) -> RunOutcome {
     runner::run_for_story(
         &scenario,
         RunOptions { keep: Keep::Facts, ..RunOptions::default() },
-        &mut NoRunObserver,
+        &mut StateHashes::None,
     )
 }
 

@@ -1,4 +1,6 @@
 //! What an audit lets happen to a cluster.
+use scenarios::internal::Share;
+use sim_core::internal::SortIndirect;
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::image::ImageReference;
 use sim_core::model::setup::image_name;
@@ -6,7 +8,13 @@ use sim_core::model::{Availability, ServiceMode};
 use trials::internal::Action;
 
 use super::model::{Host, Model, Service};
+use super::trial::RATE;
 use crate::words::grouped;
+
+/// For about so long, users send requests in all trials of one host together.
+const SECONDS_PER_HOST: u64 = 300;
+/// The fewest hosts that are tried with requests.
+const HOSTS_WITH_USERS_MIN: u64 = 5;
 
 /// A kind of event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -74,6 +82,8 @@ pub(super) struct Event {
     pub(super) paused: Vec<String>,
     /// True if all registries are away meanwhile.
     pub(super) lacks_registry: bool,
+    /// True if the budget affords no requests for it.
+    pub(super) omits_users: bool,
     /// The index of the [other placement](super::leader) in which it is tried. None for that of the model.
     pub(super) placement: Option<usize>,
     /// The seed of its cluster. Zero for a first trial.
@@ -94,7 +104,7 @@ impl Event {
 
     /// False if only tasks and data are judged in it.
     pub(super) fn has_users(&self) -> bool {
-        !matches!(self.kind, Kind::Update | Kind::EngineRestart | Kind::TaskFailures)
+        !self.omits_users && !matches!(self.kind, Kind::Update | Kind::EngineRestart | Kind::TaskFailures)
     }
 
     /// True if it ends all tasks of a service at once, so that only a lasting outage is harm.
@@ -242,6 +252,7 @@ fn host_events(model: &Model) -> Vec<Event> {
         let alike = hosts.split_off(1);
         losses.push(Event { hosts, alike, ..Event::of(Kind::Loss) });
     }
+    omit_users_beyond_budget(&mut losses, model);
     for (zone, hosts) in zones(model) {
         losses.push(Event { hosts, zone: Some(zone), ..Event::of(Kind::Loss) });
     }
@@ -258,6 +269,20 @@ fn host_events(model: &Model) -> Vec<Event> {
         events.push(Event { hosts: all_hosts.clone(), lacks_registry, ..Event::of(Kind::ColdStart) });
     }
     events
+}
+
+/// Leaves requests to as many losses of single hosts as the budget affords: first the leader, then the hosts at which users enter.
+fn omit_users_beyond_budget(losses: &mut [Event], model: &Model) {
+    let requests = model.sites.len() as u64 * RATE * SECONDS_PER_HOST;
+    let affordable = Share::AuditedHosts.runs(requests).max(HOSTS_WITH_USERS_MIN);
+    let entries = model.sites.iter().map(|site| &model.services[&site.entry]);
+    let entrances: SortedSet<&String> = entries
+        .filter(|entry| entry.is_proxy || entry.has_fixed_users)
+        .flat_map(|entry| &entry.hosts)
+        .collect();
+    let mut by_need: Vec<&mut Event> = losses.iter_mut().collect();
+    by_need.sort_indirect_by_key(|loss| (!loss.loses_leader(model), !entrances.contains(&loss.hosts[0])));
+    by_need.into_iter().skip(affordable as usize).for_each(|loss| loss.omits_users = true);
 }
 
 /// Forced updates of the services with data, and bad releases of all judged services.

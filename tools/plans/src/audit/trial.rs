@@ -136,6 +136,8 @@ pub(super) fn run(model: &Model, base: &Base, event: &Event) -> Outcome {
     let work_before = work(run.trial.cluster().simulation());
     if event.has_users() && run.trial.cluster().simulation().view().setup().expects_traffic {
         run.start_users(event);
+    } else {
+        run.trial.omit_routing();
     }
     for round in 0..event.failures.max(1) {
         if round > 0 {

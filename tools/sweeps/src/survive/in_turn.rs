@@ -23,7 +23,7 @@ enum Order<'a> {
 }
 
 /// What an adversarial order takes first.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Target {
     /// Managers until the quorum is lost, so that nothing is replaced any more.
     Managers,
@@ -44,7 +44,7 @@ struct Branch<'a> {
 struct Junction<'a, 'o, 's> {
     branch: Branch<'a>,
     /// The services for which a worse order may follow, each with the ways in which it can stop serving.
-    threats: Vec<(&'a str, Vec<Threat<'a>>)>,
+    threats: SortedMap<&'a str, Vec<Threat<'a>>>,
     /// Each next loss, with the orders that have it.
     next_losses: std::vec::IntoIter<(String, Vec<&'o Order<'s>>)>,
 }
@@ -76,17 +76,16 @@ pub(super) fn shortest_losses(
         steady_services(&experiment.cluster)
     };
     let names: Vec<&String> = experiment.domains.keys().collect();
-    let orders: Vec<Order<'_>> = match orders {
-        Orders::Exhaustive => (0..(1..=names.len() as u64).product())
-            .map(|number| Order::Fixed(nth_permutation(names.clone(), number)))
-            .collect(),
+    let passes: Vec<Vec<Order<'_>>> = match orders {
+        Orders::Exhaustive => {
+            let all =
+                (0..(1..=names.len() as u64).product()).map(|number| nth_permutation(names.clone(), number));
+            vec![all.map(Order::Fixed).collect()]
+        }
         Orders::Sampled(count) => {
-            let adversarial = at_once.keys().flat_map(|service| {
-                [Target::Managers, Target::Tasks].map(|target| Order::Adversarial(service, target))
-            });
-            let random = (0..count as u64)
-                .map(|number| Order::Fixed(shuffle(names.clone(), splitmix64(experiment.seed, number))));
-            adversarial.chain(random).collect()
+            let random =
+                (0..count as u64).map(|number| shuffle(names.clone(), splitmix64(experiment.seed, number)));
+            adversarial_passes(at_once).chain([random.map(Order::Fixed).collect()]).collect()
         }
     };
     let cluster = &experiment.cluster;
@@ -95,10 +94,24 @@ pub(super) fn shortest_losses(
         cluster.services().filter(|service| health(service) != Err(Lack::Replicas)).collect();
     let may_leave_data = cluster.services().filter(|service| may_leave_data(cluster, service)).collect();
     let mut search = Search { experiment, may_leave_data, steady, shortest: known, meter, work: 0 };
-    (meter.expect)(orders.len() as u64);
+    (meter.expect)(passes.iter().map(Vec::len).sum::<usize>() as u64);
     let start = Branch { trial: Trial::new(experiment.base.fork()), lost: Vec::new(), serving };
-    search.run(start, orders.iter().collect());
+    for orders in &passes {
+        search.run(start.clone(), orders.iter().collect());
+    }
     (search.shortest, search.work)
+}
+
+/// The adversarial orders, in passes that begin with the weakest services. What is fatal for those often is for the others too.
+fn adversarial_passes(at_once: &FatalLosses) -> impl Iterator<Item = Vec<Order<'_>>> {
+    let mut passes: SortedMap<_, Vec<Order<'_>>> = SortedMap::new();
+    for (service, loss) in at_once {
+        for target in [Target::Managers, Target::Tasks] {
+            let pass = passes.entry((loss.domains.len(), loss.missing.is_some(), target)).or_default();
+            pass.push(Order::Adversarial(service, target));
+        }
+    }
+    passes.into_values()
 }
 
 /// False if a service has no data, or if each of its tasks finds the same volume on the same node.
@@ -120,7 +133,7 @@ fn may_leave_data(cluster: &Cluster, service: &str) -> bool {
 }
 
 impl<'a> Search<'a> {
-    /// Follows the orders depth first, in their sequence. The short adversarial ones thus limit the random ones.
+    /// Follows the orders depth first, in their sequence.
     fn run(&mut self, start: Branch<'a>, orders: Vec<&Order<'_>>) {
         let mut pending = vec![self.junction(start, orders)];
         while let Some(junction) = pending.last_mut() {
@@ -129,13 +142,7 @@ impl<'a> Search<'a> {
                 continue;
             };
             orders.retain(|order| {
-                let depth = junction.branch.lost.len();
-                let next =
-                    if let Order::Fixed(all) = order { &all[depth..] } else { std::slice::from_ref(&domain) };
-                let is_open = junction
-                    .threats
-                    .iter()
-                    .any(|(service, threats)| self.can_improve(service, threats, depth, next));
+                let is_open = self.is_open(order, junction, &domain);
                 if !is_open {
                     (self.meter.tick)();
                 }
@@ -156,11 +163,11 @@ impl<'a> Search<'a> {
     fn junction<'o, 's>(&self, branch: Branch<'a>, orders: Vec<&'o Order<'s>>) -> Junction<'a, 'o, 's> {
         let cluster = branch.trial.cluster();
         let placement = Placement::of(self.experiment, cluster, &self.steady);
-        let mut threats = Vec::new();
+        let mut threats = SortedMap::new();
         for service in &branch.serving {
             let of_service = placement.threats(service, &self.may_leave_data);
             if self.can_improve(service, &of_service, branch.lost.len(), &[]) {
-                threats.push((*service, of_service));
+                threats.insert(*service, of_service);
             }
         }
         let dangers = LazyCell::new(|| Dangers::of(self.experiment, &branch));
@@ -184,6 +191,19 @@ impl<'a> Search<'a> {
         }
         drop(dangers);
         Junction { branch, threats, next_losses: groups.into_iter() }
+    }
+
+    /// True if an order is worth its next loss. An adversarial one only counts for its own service.
+    fn is_open(&self, order: &Order<'_>, junction: &Junction<'_, '_, '_>, next: &String) -> bool {
+        let (threats, depth) = (&junction.threats, junction.branch.lost.len());
+        match order {
+            Order::Fixed(all) => threats
+                .iter()
+                .any(|(service, threats)| self.can_improve(service, threats, depth, &all[depth..])),
+            Order::Adversarial(service, _) => threats
+                .get(service)
+                .is_some_and(|threats| self.can_improve(service, threats, depth, std::slice::from_ref(next))),
+        }
     }
 
     /// True if an order could be worse for a service than the worst so far, if it goes on with the `next` losses after `depth` others.

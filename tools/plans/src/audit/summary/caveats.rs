@@ -50,6 +50,14 @@ pub(super) fn caveats(trials: &Trials<'_>, cases: &[Case]) -> Vec<String> {
         .events
         .iter()
         .filter(|event| event.kind == Kind::Loss && !event.lacks_registry && event.is_first_trial());
+    let without_users: usize =
+        losses.clone().filter(|event| event.omits_users).map(|event| event.all_hosts().count()).sum();
+    if without_users > 0 {
+        let hosts = counted(without_users as u64, "host");
+        caveats.push(format!(
+            "To save time, no requests were sent during the loss or drain of {hosts}. `swarm-sim run --mtbf 30d` loses each host with requests."
+        ));
+    }
     let skipped = losses.map(|event| event.alike.len() as u64).sum::<u64>();
     if skipped > 0 && !model.is_assumed {
         let hosts = counted(skipped, "host");
