@@ -1,22 +1,21 @@
 """Compares the CPU time of each command in two builds, on the stacks of two companies.
 
-python3 benches/goals/company.py OLD_PROGRAM NEW_PROGRAM [--scale N] [WORD...]
+python3 benches/goals/company.py OLD_PROGRAM NEW_PROGRAM [--large] [WORD...]
 
-Scale 1 is 40 services on 15 nodes, and scale 10 is 400 on 123. `site` has its applications behind Traefik. `chain` has
-no proxy: its applications call each other in chains of four, and end at a queue with workers.
+Each has 40 services on 15 nodes, or 400 on 123. `site` has its applications behind Traefik. `chain` has no proxy: its
+applications call each other in chains of four, and end at a queue with workers.
 """
 
 from __future__ import annotations
 
 import argparse
 import json
+import os
 import subprocess
 import tempfile
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
-
-from in_turns import cpu_time_of_children
 
 Json = dict[str, Any]
 
@@ -92,16 +91,17 @@ def chain(scale: int, changed: int) -> Json:
     return services
 
 
-def write(folder: Path, load: Callable[[int, int], Json], scale: int) -> None:
+def files(load: Callable[[int, int], Json], scale: int) -> Json:
+    """The stack, its next version and a scenario, by the names of their files."""
+    written = {}
     subnets = {"edge": "10.40.0.0/16", "inner": "10.41.0.0/16"}
     for name, changed in [("stack.yml", 0), ("new.yml", 3)]:
-        stack = {
+        written[name] = {
             "x-swarm-sim": {"name": "co", "managers": 3, "workers": 12 * scale, "cpus": 8, "memory": "16g"},
             "networks": {name: {"ipam": {"config": [{"subnet": subnet}]}} for name, subnet in subnets.items()},
             "volumes": {f"data{n}": {} for n in range(scale)},
             "services": load(scale, changed),
         }
-        (folder / name).write_text(json.dumps(stack, indent=2))
     targets = [{"to": "co_proxy:80", "host": f"app{n}.example"} for n in range(10 * scale)]
     if load is chain:
         targets = [{"to": f"co_app{n}:{8000 + n}"} for n in range(0, 32 * scale, 4)]
@@ -119,32 +119,47 @@ def write(folder: Path, load: Callable[[int, int], Json], scale: int) -> None:
         "timeline": timeline,
         "until": "300s",
     }
-    (folder / "scenario.yaml").write_text(json.dumps(scenario, indent=2))
+    return {**written, "scenario.yaml": scenario}
 
 
-def cpu_time(program: Path, command: str, folder: Path) -> float:
-    start = cpu_time_of_children()
-    ended = subprocess.run([program, *command.split()], cwd=folder, capture_output=True, check=False)
-    if ended.returncode > 1:
-        raise RuntimeError(f"{command} ended with {ended.returncode}:\n{ended.stderr.decode()}")
-    return cpu_time_of_children() - start
+def write(folder: Path, load: Callable[[int, int], Json], scale: int) -> None:
+    for name, content in files(load, scale).items():
+        (folder / name).write_text(json.dumps(content, indent=2))
+
+
+def measure(program: Path, command: str, load: Callable[[int, int], Json], scale: int) -> tuple[float, int]:
+    """The CPU time of a command in seconds, and its peak memory in MB."""
+    with tempfile.TemporaryDirectory() as folder:
+        write(Path(folder), load, scale)
+        words = [str(program.resolve()), *command.split()]
+        process = subprocess.Popen(words, cwd=folder, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        _, status, usage = os.wait4(process.pid, 0)
+        process.returncode = os.waitstatus_to_exitcode(status)
+    # 1 is a verdict, such as a finding of an audit.
+    if process.returncode not in (0, 1):
+        raise RuntimeError(f"{command} ended with {process.returncode}")
+    return usage.ru_utime + usage.ru_stime, usage.ru_maxrss // 1024
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("programs", nargs=2, type=Path)
-    parser.add_argument("--scale", type=int, default=1)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("old", type=Path)
+    parser.add_argument("new", type=Path)
+    parser.add_argument("--large", action="store_true", help="also run the new program on 400 services")
     parser.add_argument("words", nargs="*", help="only the rows that have all of these")
     arguments = parser.parse_intermixed_args()
     print(f"{'':40}{'old':>10}{'new':>10}{'faster':>8}{'goal':>6}")
     for load in (site, chain):
         for command, goal in GOALS.items():
             row = f"{load.__name__}: {command}"
-            if all(word in row for word in arguments.words):
-                with tempfile.TemporaryDirectory() as name:
-                    write(Path(name), load, arguments.scale)
-                    old, new = (cpu_time(program.resolve(), command, Path(name)) for program in arguments.programs)
-                print(f"{row:40}{old:8.2f} s{new:8.2f} s{old / new:8.1f}{goal:6}", flush=True)
+            if not all(word in row for word in arguments.words):
+                continue
+            old, new = (measure(program, command, load, 1)[0] for program in (arguments.old, arguments.new))
+            figures = f"{old:8.2f} s{new:8.2f} s{old / new:8.1f}{goal:6}"
+            if arguments.large:
+                large, memory = measure(arguments.new, command, load, 10)
+                figures += f"   400 services:{large:8.1f} s{large / new:6.0f} times{memory:6} MB"
+            print(f"{row:40}{figures}", flush=True)
 
 
 if __name__ == "__main__":

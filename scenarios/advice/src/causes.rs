@@ -2,15 +2,15 @@
 
 use reports::internal::{counterfactual, is_long_run, series_for_further_runs, wanted_experiments};
 use scenarios_core::Scenario;
-use scenarios_core::internal::{Fork, Purpose, work};
+use scenarios_core::internal::{Fork, Purpose, Share, work};
 use scenarios_core::runner::RunOutcome;
 use sim_core::Recording;
 use sim_core::internal::{Counterfactual, FaultKind, Faults, Omitted};
 use sim_core::kernel::SortedSet;
 use sim_core::model::Fact;
 
-/// The most runs that lack the same commands and faults, at different times. Their further repetitions stay unchecked.
-const ALIKE_MAX: usize = 3;
+/// So many runs may lack the same commands and faults at different times, whatever they cost.
+const ALIKE_MIN: u64 = 3;
 
 /// What a run lacks, without its time.
 #[derive(PartialEq)]
@@ -33,6 +33,7 @@ pub fn check_causes(
         return;
     }
     let budget = Purpose::Causes.runs(work(&outcome.simulation));
+    let alike_max = Share::AlikeCauses.runs(work(&outcome.simulation)).max(ALIKE_MIN) as usize;
     let series = series_for_further_runs(&outcome.recording);
     let mut tried = SortedSet::new();
     let mut new_runs = Vec::new();
@@ -44,7 +45,7 @@ pub fn check_causes(
         }
         let wanted = wanted_experiments(&outcome.recording, |without| {
             tried.len() < budget
-                && count_alike(without, &tried, &outcome.recording) < ALIKE_MAX
+                && count_alike(without, &tried, &outcome.recording) < alike_max
                 && tried.insert(without.clone())
         });
         if wanted.is_empty() {

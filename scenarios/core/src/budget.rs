@@ -22,6 +22,8 @@ pub enum Share {
     Ties,
     /// Runs that check causes and advice.
     CausesAndAdvice,
+    /// The part of these that checks the repetitions of one command or fault.
+    AlikeCauses,
     /// The further seeds of a plan, which leave most of the budget to its advice.
     PlanSeeds,
     /// The cases of a storm around a file. Its crash points can take as much again.
@@ -37,7 +39,7 @@ impl Share {
     #[must_use]
     pub const fn work_max(self) -> u64 {
         match self {
-            Share::Ties => 150_000,
+            Share::Ties | Share::AlikeCauses => 150_000,
             Share::CausesAndAdvice => WORK_MAX - Share::Ties.work_max(),
             Share::PlanSeeds => 250_000,
             Share::StormCases => 5_500_000,

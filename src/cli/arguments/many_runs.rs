@@ -118,9 +118,9 @@ pub(crate) struct SurviveArguments {
     /// Lose whole zones instead of hosts
     #[arg(long)]
     pub(crate) zones: bool,
-    /// Try these seeds, each of which places the tasks differently [default: 0..10, or fewer in a large cluster]
-    #[arg(long, value_name = "A..B", value_parser = limited_seeds)]
-    pub(crate) seeds: Option<Range<u64>>,
+    /// Try these seeds, each of which places the tasks differently. A large cluster gets only the first of the default ones
+    #[arg(long, value_name = "A..B", value_parser = limited_seeds, default_value = "0..10")]
+    pub(crate) seeds: Range<u64>,
     /// Number of failure orders to sample per seed, if there are too many to try all
     #[arg(long, value_name = "N", default_value_t = 100, value_parser = whole_number(1, 1_000_000_usize))]
     pub(crate) orders: usize,

@@ -16,6 +16,7 @@ use crate::output::quoted;
 use crate::source::{Destination, Input, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
 
+/// The default of `--seeds`. Other seeds are all tried, whatever they cost.
 const DEFAULT_SEEDS: Range<u64> = 0..10;
 
 pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> {
@@ -34,7 +35,6 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
         force,
         ties,
     } = arguments;
-    let (has_budget, seeds) = (seeds.is_none(), seeds.clone().unwrap_or(DEFAULT_SEEDS));
     limits::SWEEP_RUNS.check((seeds.end - seeds.start).saturating_mul(*orders as u64))?;
     let first_file = stacks.first_file(file.as_deref());
     if let Some(out) = out {
@@ -65,7 +65,13 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
         ));
     }
     let unit = if *zones { Unit::Zone } else { Unit::Host };
-    let options = SurvivalOptions { keep: *keep, unit, seeds, has_budget, orders: *orders };
+    let options = SurvivalOptions {
+        keep: *keep,
+        unit,
+        seeds: seeds.clone(),
+        has_budget: *seeds == DEFAULT_SEEDS,
+        orders: *orders,
+    };
     let bar = progress::growing_bar("orders of losses");
     let work = || progress::metered(&bar, |meter| Survival::search(&scenario, &options, meter));
     let survival = parallel::run(*jobs, &bar, work);

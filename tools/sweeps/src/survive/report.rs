@@ -53,7 +53,7 @@ impl Survival {
             let Range { start, end } = self.untried_seeds;
             let untried = counted(end - start, "seed");
             blocks.push(Block::plain(format!(
-                "Left out to save time: {untried}. `--seeds 0..{end}` tries all."
+                "Left out to save time: {untried}. `--seeds {start}..{end}` tries the rest."
             )));
         }
         blocks.extend([Block::faint(self.what_was_tried()), Block::faint(self.definitions())]);
