@@ -20,6 +20,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
+from goals import company
+
 FACTOR = 10
 # What the work may cost beyond its own growth.
 SLACK = 1.2
@@ -224,6 +226,11 @@ def storm(count: int) -> Command:
     return {"stack.yml": stack(count, 1)}, ["storm", "stack.yml", "--cpus", "64", "--runs", "20"]
 
 
+def of_company(load: Callable[[int, int], Json], command: str) -> Callable[[int], Command]:
+    """40 services on 15 nodes for each unit of size."""
+    return lambda scale: (company.files(load, scale), command.split())
+
+
 LOADS = [
     Load("nodes", 100, nodes),
     Load("nodes-on-a-network", 15, nodes_on_a_network, power=2),
@@ -250,6 +257,10 @@ LOADS = [
     Load("size", 5, lambda count: ({"stack.yml": stack(count, 1)}, ["size", "stack.yml"])),
     Load("kubernetes", 30, beside_kubernetes),
     Load("storm", 5, storm),
+    Load("site-run", 1, of_company(company.site, "run scenario.yaml"), slack=2.5),
+    Load("site-survive", 1, of_company(company.site, "survive stack.yml"), slack=2.5),
+    Load("chain-run", 1, of_company(company.chain, "run scenario.yaml"), slack=2.5),
+    Load("chain-survive", 1, of_company(company.chain, "survive stack.yml"), slack=2.5),
 ]
 
 

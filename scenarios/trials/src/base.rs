@@ -85,9 +85,10 @@ impl Base {
             return Outages::new();
         }
         let mut control = self.control.lock().unwrap_or_else(PoisonError::into_inner);
-        let control = control.get_or_insert_with(|| ControlRun {
-            cluster: Box::new(self.fork().fork_without_traffic()),
-            outages: Outages::new(),
+        let control = control.get_or_insert_with(|| {
+            let mut cluster = self.fork().fork_without_traffic();
+            cluster.omit_routing();
+            ControlRun { cluster: Box::new(cluster), outages: Outages::new() }
         });
         if control.cluster.now() < end {
             control.cluster.run_for(end.since(control.cluster.now()) + CONTROL_MARGIN);

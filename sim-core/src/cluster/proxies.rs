@@ -108,7 +108,9 @@ impl SimulatedCluster {
     /// Lets a proxy poll, unless it has ended or its poll has been moved.
     pub(super) fn poll(&mut self, task: TaskId, effects: &mut Effects) {
         let now = effects.now();
-        if self.traffic.proxies.get(&task).is_none_or(|proxy| proxy.next_poll != Some(now)) {
+        if self.omits_proxies
+            || self.traffic.proxies.get(&task).is_none_or(|proxy| proxy.next_poll != Some(now))
+        {
             return;
         }
         let mut proxy = self.traffic.proxies.remove(&task).expect("the proxy runs");

@@ -4,7 +4,7 @@ use std::sync::{Arc, OnceLock};
 
 use super::balancer::{KnownBackend, LoadBalancer, Target};
 use super::names::{NameChange, NameTable};
-use crate::kernel::{LookupMap, SortedMap, SortedSet, StateDigest};
+use crate::kernel::{SortedMap, SortedSet, StateDigest};
 use crate::model::{EndpointRecord, PublishMode, ServiceId, ServiceRecord, TaskId, TransportProtocol};
 
 /// Identifies a load balancer on a node: the mark that the firewall puts on its packets.
@@ -26,9 +26,9 @@ pub(super) struct MeshNetwork {
     by_port: SortedMap<(TransportProtocol, u16), SortedSet<FirewallMark>>,
     #[digest(skip = "follows from the load balancers")]
     by_address: SortedMap<Ipv4Addr, SortedSet<FirewallMark>>,
-    /// The backends by their addresses, if one was looked up since the last change.
+    /// The address of each backend with its load balancer, once one was looked up. It may have further pairs.
     #[digest(skip = "follows from the load balancers")]
-    backends_by_address: OnceLock<Arc<LookupMap<Ipv4Addr, KnownBackend>>>,
+    backends_by_address: OnceLock<SortedSet<(Ipv4Addr, FirewallMark)>>,
     /// The endpoints that belong to no service, by their addresses.
     #[digest(skip = "the names have their addresses")]
     pub(super) standalone: SortedMap<Ipv4Addr, Target>,
@@ -42,12 +42,14 @@ impl MeshNetwork {
 
     /// Adds an endpoint that accepts connections.
     pub(super) fn enable(&mut self, record: &Arc<EndpointRecord>, next_mark: &mut FirewallMark) {
-        self.backends_by_address.take();
         let (mut balanced, mut first) = (None, false);
         if let Some(service) = &record.service {
             let mark = self.mark_of(service).unwrap_or_else(|| self.open(service, next_mark));
             let balancer = self.balancers.get_mut(&mark).expect("a service has a load balancer after `open`");
             (balanced, first) = (balancer.virtual_ip, balancer.enable(record));
+            if let Some(index) = self.backends_by_address.get_mut() {
+                index.insert((record.address, mark));
+            }
         } else {
             let (task, host, address) = (record.id.task, record.host, record.address);
             self.standalone.insert(address, Target { task, host, address });
@@ -63,7 +65,6 @@ impl MeshNetwork {
 
     /// Stops new connections to an endpoint, which remains known.
     pub(super) fn disable(&mut self, record: &Arc<EndpointRecord>) {
-        self.backends_by_address.take();
         let mark = record.service.as_ref().and_then(|service| self.mark_of(service));
         if let Some(balancer) = mark.and_then(|mark| self.balancers.get_mut(&mark)) {
             balancer.disable(record.id.task);
@@ -74,13 +75,17 @@ impl MeshNetwork {
     /// Removes an endpoint. The load balancer goes with its last backend, and so do its ingress ports. True if the
     /// endpoint was a backend, enabled or not.
     pub(super) fn remove(&mut self, record: &Arc<EndpointRecord>) -> bool {
-        self.backends_by_address.take();
         let mark = record.service.as_ref().and_then(|service| self.mark_of(service));
         let (mut balanced, mut was_backend, mut emptied) = (None, false, None);
         if let Some((mark, balancer)) = mark.and_then(|mark| Some((mark, self.balancers.get_mut(&mark)?))) {
             was_backend = balancer.remove(record.id.task);
             balanced = balancer.virtual_ip;
             emptied = balancer.is_empty().then_some(mark);
+            if let Some(index) = self.backends_by_address.get_mut()
+                && balancer.endpoint_at(record.address).is_none()
+            {
+                index.remove(&(record.address, mark));
+            }
         }
         if let Some(mark) = emptied {
             self.close(mark);
@@ -132,20 +137,11 @@ impl MeshNetwork {
         if self.balancers.len() <= UNINDEXED_MAX {
             return self.balancers.values().rev().find_map(|balancer| balancer.endpoint_at(address));
         }
-        self.backends_by_address.get_or_init(|| Arc::new(self.index_backends())).get(&address).copied()
-    }
-
-    fn index_backends(&self) -> LookupMap<Ipv4Addr, KnownBackend> {
-        let mut index = LookupMap::default();
-        for balancer in self.balancers.values() {
-            for backend in balancer.backends() {
-                // Only the load balancer knows which of its backends counts for a shared address.
-                if index.insert(backend.address, backend).is_some() {
-                    index.insert(backend.address, balancer.endpoint_at(backend.address).unwrap_or(backend));
-                }
-            }
-        }
-        index
+        let index = self.backends_by_address.get_or_init(|| {
+            self.records().into_iter().map(|(mark, record)| (record.address, mark)).collect()
+        });
+        let mut marks = index.range((address, FirewallMark::MIN)..=(address, FirewallMark::MAX)).rev();
+        marks.find_map(|(_, mark)| self.balancers.get(mark)?.endpoint_at(address))
     }
 
     /// The service that has a virtual IP.

@@ -21,7 +21,6 @@ impl Simulation {
     #[doc(hidden)]
     pub fn omit_routing(&mut self) {
         self.cluster.omits_proxies = true;
-        self.cluster.traffic.proxies.clear();
         let has_needs = self.cluster.setup.programs.values().any(|program| program.needs != Needs::default());
         if !has_needs && !self.cluster.setup.without_gossip && self.cluster.net.are_smooth() {
             Arc::make_mut(&mut self.input_mut().released).without_gossip = true;

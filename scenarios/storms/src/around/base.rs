@@ -32,8 +32,8 @@ const HARNESS_RECOVERY_SECONDS: u64 = 3_600;
 /// Seconds after a repair at which a cluster is taken to be calm again.
 const CALM_AGAIN_SECONDS: u64 = 30;
 
-/// Runs of crash points that go on until they have settled end at a multiple of this, so that many can share their past.
-const SHARED_END_SECONDS: u64 = 30;
+/// Runs of crash points, and forks with several steps, that go on until they have settled end at a multiple of this, so that many can share their past.
+pub(super) const SHARED_END_SECONDS: u64 = 30;
 
 /// How often a case is run until its repairs succeed.
 const REPAIR_ATTEMPTS: usize = 6;

@@ -8,10 +8,11 @@ use sim_core::metrics::ObjectIndex;
 use sim_core::model::FactRecord;
 use sim_core::model::setup::{Stimulus, TimelineEntry};
 
-use super::base::{Base, Properties};
+use super::base::{Base, Properties, SHARED_END_SECONDS};
 use super::case::Case;
 use super::exercise::StepObserver;
 use super::observer::CaseObserver;
+use super::own_run::second;
 
 /// Makes a fork for one case after the other. Cases share a run as long as they come in order of time, and have the same end.
 pub struct Forks<'a> {
@@ -53,7 +54,7 @@ impl<'a> Forks<'a> {
     pub fn groups(base: &Base, cases: Vec<Case>) -> Vec<Vec<(usize, Case)>> {
         let mut by_end: SortedMap<SimTime, Vec<(usize, Case)>> = SortedMap::new();
         for (index, case) in cases.into_iter().enumerate() {
-            by_end.entry(base.end(&case)).or_default().push((index, case));
+            by_end.entry(end_of_fork(base, &case)).or_default().push((index, case));
         }
         by_end.values_mut().for_each(|group| group.sort_indirect_by_key(|(_, case)| case.begin()));
         by_end.into_values().collect()
@@ -64,7 +65,7 @@ impl<'a> Forks<'a> {
         if !self.can_fork(case) {
             return None;
         }
-        let (base, end) = (self.base, self.base.end(case));
+        let (base, end) = (self.base, end_of_fork(self.base, case));
         if self.shared.as_ref().is_none_or(|shared| shared.end != end || shared.run.now() > case.begin()) {
             self.shared = Some(SharedRun { run: self.start(end)?, end, past: Past::default() });
         }
@@ -102,6 +103,15 @@ impl<'a> Forks<'a> {
         }
         Some(run)
     }
+}
+
+/// Cases with several steps have many different ends. Those that only wait for services to settle can wait a little longer.
+fn end_of_fork(base: &Base, case: &Case) -> SimTime {
+    let end = base.end(case);
+    if base.properties != Properties::Survival || case.step_count() < 2 {
+        return end;
+    }
+    SimTime::from_secs(second(end).next_multiple_of(SHARED_END_SECONDS))
 }
 
 fn is_traffic(entry: &TimelineEntry) -> bool {

@@ -82,6 +82,7 @@ impl LongRun {
         let longest_period = restart_periods.into_iter().max()?;
         let end = settled.now() + EXTRA_OBSERVATION_TIME + longest_period.times(LOOP_LENGTH_MIN as u64);
         let mut cluster = start_cluster(Arc::clone(setup), 0, Keep::Facts);
+        cluster.omit_routing();
         cluster.run_for(end.since(cluster.now()));
         // The kernel may kill other programs than the one that grows.
         exiting.extend(services_with_ended_tasks(&cluster));

@@ -273,8 +273,12 @@ fn host_events(model: &Model) -> Vec<Event> {
 
 /// Leaves requests to as many losses of single hosts as the budget affords: first the leader, then the hosts at which users enter.
 fn omit_users_beyond_budget(losses: &mut [Event], model: &Model) {
-    let requests = model.sites.len() as u64 * RATE * SECONDS_PER_HOST;
-    let affordable = Share::AuditedHosts.runs(requests).max(HOSTS_WITH_USERS_MIN);
+    if model.sites.is_empty() {
+        return;
+    }
+    // Beside the requests, each node takes about one step of gossip a second.
+    let work = (model.sites.len() as u64 * RATE + model.hosts.len() as u64) * SECONDS_PER_HOST;
+    let affordable = Share::AuditedHosts.runs(work).max(HOSTS_WITH_USERS_MIN);
     let entries = model.sites.iter().map(|site| &model.services[&site.entry]);
     let entrances: SortedSet<&String> = entries
         .filter(|entry| entry.is_proxy || entry.has_fixed_users)

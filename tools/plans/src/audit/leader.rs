@@ -44,6 +44,8 @@ impl Trials<'_> {
     fn placements_on_leader(&mut self) -> Vec<(Placement, SortedSet<String>)> {
         let model = self.model;
         let (Some(placer), Some(leader)) = (&model.input.placer, &model.leader) else { return Vec::new() };
+        // Each placement is a cluster of its own, which a spent budget does not afford.
+        let most = if self.events.iter().any(|event| event.omits_users) { 1 } else { PLACEMENTS_MAX };
         let mut placements = Vec::new();
         // A proxy that is lost hides what happens behind it, so proxies and other services are not moved together.
         for of_proxies in [true, false] {
@@ -55,7 +57,7 @@ impl Trials<'_> {
                 }
             }
             self.untried_on_leader.extend(waiting.iter().cloned());
-            while !waiting.is_empty() && placements.len() < PLACEMENTS_MAX {
+            while !waiting.is_empty() && placements.len() < most {
                 let Some(placement) = placer.on_leader(&waiting) else { break };
                 let mut moved = waiting.clone();
                 moved.retain(|name| placement.hosts(name).contains(leader));
