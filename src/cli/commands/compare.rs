@@ -97,8 +97,9 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
             "Replica time is summed over the replicas, so more of them take more of it to start.",
         ));
         blocks.push(Block::Gap);
-        let work = || loss_comparison(names, [first, second]);
-        blocks.extend(parallel::run(*jobs, &progress::spinner("losing hosts"), work));
+        let bar = progress::growing_bar("losses of a host");
+        let work = || progress::metered(&bar, |meter| loss_comparison(names, [first, second], meter));
+        blocks.extend(parallel::run(*jobs, &bar, work));
     }
     blocks.extend(long_run_notes(names, &runners).iter().chain(&assumptions).map(Block::faint));
     output::print_blocks(&blocks)?;

@@ -109,8 +109,12 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
             sets: Vec::from_iter(scenario.parameters.clone()),
             until: arguments.selection.until,
         };
-        let work = || simulate(&scenario, &source.label, || year.fixes(&outcome, &options));
-        site_fixes = progress::during("trying fixes on the same failures", work)?;
+        let bar = progress::growing_bar("runs that look for fixes");
+        let fixes = simulate(&scenario, &source.label, || {
+            progress::metered(&bar, |meter| year.fixes(&outcome, &options, meter))
+        });
+        bar.finish_and_clear();
+        site_fixes = fixes?;
     }
     let simulation = &outcome.simulation;
     let raft = raft.map(|raft| raft.finish(simulation.now(), simulation.view()));

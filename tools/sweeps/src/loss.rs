@@ -6,6 +6,7 @@ use reports::counted;
 use reports::document::{Block, terminal};
 use scenarios::Scenario;
 use scenarios::cluster::SimDuration;
+use scenarios::internal::Meter;
 use sim_core::kernel::SortedMap;
 use trials::internal::{Base, Impact, Recovery, Trial, whole_seconds};
 
@@ -84,13 +85,14 @@ pub(crate) fn effects(
 /// for which that differs. `names` head the columns.
 #[must_use]
 pub fn compare_losses(names: [&str; 2], scenarios: [&Scenario; 2]) -> String {
-    terminal::text(&loss_comparison(names, scenarios)).to_string()
+    terminal::text(&loss_comparison(names, scenarios, Meter::SILENT)).to_string()
 }
 
-/// The content of [`compare_losses`].
+/// The content of [`compare_losses`]. The meter counts the losses.
 #[must_use]
-pub fn loss_comparison(names: [&str; 2], scenarios: [&Scenario; 2]) -> Vec<Block> {
-    let [left, right] = scenarios.map(worst_effects);
+pub fn loss_comparison(names: [&str; 2], scenarios: [&Scenario; 2], meter: Meter<'_>) -> Vec<Block> {
+    (meter.expect)(scenarios.iter().map(|scenario| SEEDS * scenario.setup.hosts.len() as u64).sum());
+    let [left, right] = scenarios.map(|scenario| worst_effects(scenario, meter));
     let [first, second] = names.map(printable);
     let mut rows = Vec::new();
     for (service, before) in &left {
@@ -136,9 +138,9 @@ struct Loss {
     effect: Effect,
 }
 
-fn worst_effects(scenario: &Scenario) -> SortedMap<String, WorstEffect> {
+fn worst_effects(scenario: &Scenario, meter: Meter<'_>) -> SortedMap<String, WorstEffect> {
     let losses: Vec<Loss> =
-        (0..SEEDS).into_par_iter().flat_map_iter(|seed| single_losses(scenario, seed)).collect();
+        (0..SEEDS).into_par_iter().flat_map_iter(|seed| single_losses(scenario, seed, meter)).collect();
     let mut worst: SortedMap<String, WorstEffect> = SortedMap::new();
     for Loss { service, is_of_leader, effect } in losses {
         let known = worst.entry(service).or_default();
@@ -149,7 +151,7 @@ fn worst_effects(scenario: &Scenario) -> SortedMap<String, WorstEffect> {
 }
 
 /// Loses each host in a trial of its own. All seeds but the first choose among equal nodes at random.
-fn single_losses(scenario: &Scenario, seed: u64) -> Vec<Loss> {
+fn single_losses(scenario: &Scenario, seed: u64, meter: Meter<'_>) -> Vec<Loss> {
     let cluster = if seed == 0 {
         run_to_end(scenario, seed)
     } else {
@@ -167,6 +169,7 @@ fn single_losses(scenario: &Scenario, seed: u64) -> Vec<Loss> {
                 losses.push(Loss { service, is_of_leader: cluster.leader() == Some(host), effect });
             }
         }
+        (meter.tick)();
     }
     losses
 }

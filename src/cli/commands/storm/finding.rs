@@ -18,7 +18,7 @@ use trials::internal::{Recovery, whole_seconds};
 
 use super::super::describe;
 use super::sites::{SiteOutage, scenario_with_sites};
-use crate::advice;
+use crate::{advice, progress};
 
 /// A finding names at most so many expectations, and so many failed commands.
 const LINES_MAX: usize = 3;
@@ -69,6 +69,8 @@ impl Findings {
         if report.found.is_empty() && report.broken_anyway.is_empty() {
             return Findings { anyway: None, found: Vec::new() };
         }
+        let bar =
+            progress::bar(report.found.len() as u64, "{bar:30} {pos} of {len} findings explained, {elapsed}");
         let own = Case::default();
         let reference = run_with_facts(&scenario_with_sites(base, &own), None);
         let anyway = (!report.broken_anyway.is_empty())
@@ -76,7 +78,9 @@ impl Findings {
         let mut explained = Vec::new();
         for found in report.found.drain(..) {
             explained.push((Finding::of(base, &found.case, &found.broken, &reference), found));
+            bar.inc(1);
         }
+        bar.finish_and_clear();
         if !base.survival.is_empty() && !base.sites.sites.is_empty() {
             explained.sort_indirect_by_key(|(finding, _)| Reverse(finding.severity()));
         }

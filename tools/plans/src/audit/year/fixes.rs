@@ -1,7 +1,7 @@
 //! Finds the audit's fix for what costs each site most, and runs the year again with it.
 use reports::internal::{SiteCost, SiteFix, SiteFixes, SiteImpact, SiteMeter, SiteObstacle};
 use scenarios::internal::Meter;
-use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
+use scenarios::runner::{self, RunOptions, RunOutcome, StateHashes};
 use scenarios::{Cluster, Scenario, ScenarioOptions};
 use sim_core::internal::SortIndirect;
 use sim_core::internal::measure::Ratio;
@@ -59,15 +59,18 @@ impl Change {
 impl Year {
     /// What can be done for each site that has lost anything in `outcome`, a run of this year with `options`.
     #[must_use]
-    pub fn fixes(&self, outcome: &RunOutcome, options: &ScenarioOptions) -> SiteFixes {
+    pub fn fixes(&self, outcome: &RunOutcome, options: &ScenarioOptions, meter: Meter<'_>) -> SiteFixes {
         let mut impacts = SiteMeter::new(&outcome.recording, outcome.simulation.view()).impacts();
         impacts.retain(|impact| !impact.costs.is_empty());
         impacts.sort_indirect_by_key(SiteImpact::availability);
-        let mut fixes = SiteFixes { on_single_node: self.on_single_node(options), ..SiteFixes::default() };
+        let on_single_node =
+            in_parallel(Vec::from_iter(&self.on_single_node), meter, |year| year.worst_availability(options));
+        let mut fixes =
+            SiteFixes { on_single_node: on_single_node.into_iter().flatten().next(), ..SiteFixes::default() };
         if impacts.is_empty() {
             return fixes;
         }
-        let audit = audit_of(&self.model, &self.options, Meter::SILENT);
+        let audit = audit_of(&self.model, &self.options, meter);
         let changes: Vec<Option<Change>> =
             impacts.iter().map(|impact| Change::against(&audit, impact)).collect();
         let mut candidates: Vec<&Vec<String>> = Vec::new();
@@ -76,7 +79,7 @@ impl Year {
                 candidates.push(commands);
             }
         }
-        let results = in_parallel(candidates, Meter::SILENT, |commands| {
+        let results = in_parallel(candidates, meter, |commands| {
             Some((commands, self.availabilities_with(commands, options)?))
         });
         let results: SortedMap<_, _> = results.into_iter().flatten().collect();
@@ -98,10 +101,9 @@ impl Year {
         fixes
     }
 
-    /// The availability of the worst site in the same year on a single node. None if the user has named a cluster, or if the stack needs
-    /// more nodes.
-    fn on_single_node(&self, options: &ScenarioOptions) -> Option<Ratio> {
-        self.on_single_node.as_ref()?.availabilities_with(&[], options)?.into_values().min()
+    /// The availability of the worst site. None if the stack needs more nodes.
+    fn worst_availability(&self, options: &ScenarioOptions) -> Option<Ratio> {
+        self.availabilities_with(&[], options)?.into_values().min()
     }
 
     /// True if only a second task would help, and the service has data.
@@ -127,7 +129,7 @@ impl Year {
         let outcome = runner::run(
             &parse(&|service| hosts_of(&fixed, service))?,
             RunOptions::default(),
-            &mut NoRunObserver,
+            &mut StateHashes::None,
         );
         let impacts = SiteMeter::new(&outcome.recording, outcome.simulation.view()).impacts();
         let figures =
