@@ -11,6 +11,7 @@ from __future__ import annotations
 import argparse
 import json
 import os
+import statistics
 import subprocess
 import tempfile
 from collections.abc import Callable
@@ -30,6 +31,9 @@ GOALS = {
     "storm stack.yml": 8,
     "survive stack.yml": 20,
 }
+# A command is repeated so many times, or until the old program has taken so long.
+TURNS_MAX = 5
+ENOUGH_SECONDS = 10
 MANAGERS = ["manager-1", "manager-2", "manager-3"]
 
 
@@ -141,6 +145,16 @@ def measure(program: Path, command: str, load: Callable[[int, int], Json], scale
     return usage.ru_utime + usage.ru_stime, usage.ru_maxrss // 1024
 
 
+def in_turns(old: Path, new: Path, command: str, load: Callable[[int, int], Json]) -> tuple[float, float]:
+    """The median CPU times of two programs on 40 services."""
+    old_times: list[float] = []
+    new_times: list[float] = []
+    while len(old_times) < TURNS_MAX and sum(old_times) < ENOUGH_SECONDS:
+        old_times.append(measure(old, command, load, 1)[0])
+        new_times.append(measure(new, command, load, 1)[0])
+    return statistics.median(old_times), statistics.median(new_times)
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("old", type=Path)
@@ -154,7 +168,7 @@ def main() -> None:
             row = f"{load.__name__}: {command}"
             if not all(word in row for word in arguments.words):
                 continue
-            old, new = (measure(program, command, load, 1)[0] for program in (arguments.old, arguments.new))
+            old, new = in_turns(arguments.old, arguments.new, command, load)
             figures = f"{old:8.2f} s{new:8.2f} s{old / new:8.1f}{goal:6}"
             if arguments.large:
                 large, memory = measure(arguments.new, command, load, 10)

@@ -97,8 +97,7 @@ impl Trial {
     fn time_to_listen(&self, service: &Service) -> SimDuration {
         let setup = self.cluster.simulation().view().setup();
         let image = &service.spec.task.container.image;
-        let hosts = setup.hosts.ids().take(if setup.images.differs_by_host(image) { usize::MAX } else { 1 });
-        let starts = hosts.map(|host| setup.images.profile(image, host).server.listens_after);
+        let starts = crate::specs::profiles(setup, image).map(|profile| profile.server.listens_after);
         let pauses = setup.extensions().needs_of(image).start.iter().filter_map(|need| need.retry_every);
         Goal::SERVING.sat_out(starts.max().unwrap_or_default() + pauses.max().unwrap_or_default())
     }

@@ -1,9 +1,10 @@
 //! The times in the spec of a service and in the profile of its image, on which the length of a trial depends.
 use scenarios_core::cluster::secs;
+use sim_core::internal::find_by_image;
 use sim_core::kernel::SimDuration;
 use sim_core::model::setup::ImageProfile;
 use sim_core::model::spec::{DEFAULT_RESTART_DELAY, HealthConfig};
-use sim_core::model::{ContainerSpec, HostId, RestartCondition, RestartPolicy, ServiceSpec, Setup, TaskSpec};
+use sim_core::model::{ContainerSpec, RestartCondition, RestartPolicy, ServiceSpec, Setup, TaskSpec};
 
 /// The longest time that a trial waits for a first health check to pass. Some programs never become healthy.
 const HEALTHY_AFTER_MAX: SimDuration = secs(600);
@@ -33,15 +34,14 @@ pub fn stop_grace_period(container: &ContainerSpec) -> SimDuration {
 
 /// The default profile of an image, followed by its profile on each node where that differs.
 pub fn profiles<'a>(setup: &'a Setup, image: &'a str) -> impl Iterator<Item = &'a ImageProfile> {
-    const NO_HOST: HostId = HostId(u32::MAX);
-    let usual = setup.images.profile(image, NO_HOST);
+    let entry = find_by_image(image, |key| setup.images.listed.get(key));
+    let usual = entry.map_or(&setup.images.unlisted, |entry| &entry.profile);
+    let on_hosts = entry.map(|entry| &entry.on).filter(|on_hosts| !on_hosts.is_empty());
     // Whether a node has the image already only matters if it cannot be pulled.
-    let differs = move |profile: &&ImageProfile| {
-        let cached = if usual.missing { profile.cached } else { usual.cached };
-        !std::ptr::eq(*profile, usual) && ImageProfile { cached, ..(*profile).clone() } != *usual
-    };
-    let hosts = setup.images.differs_by_host(image).then(|| setup.hosts.ids()).into_iter().flatten();
-    [usual].into_iter().chain(hosts.map(|host| setup.images.profile(image, host)).filter(differs))
+    let equivalent = (on_hosts.is_some() && !usual.missing)
+        .then(|| ImageProfile { cached: !usual.cached, ..usual.clone() });
+    let differs = move |profile: &&ImageProfile| *profile != usual && Some(*profile) != equivalent.as_ref();
+    [usual].into_iter().chain(on_hosts.into_iter().flat_map(|on_hosts| on_hosts.values()).filter(differs))
 }
 
 /// How long the health check of a service needs to give up a task. None if it has no check.

@@ -64,6 +64,9 @@ impl<'a> Conditions<'a> {
     #[must_use]
     pub fn between(self, hosts: [HostId; 2]) -> Vec<&'a AppliedFault> {
         let mut in_force: Vec<&AppliedFault> = Vec::new();
+        if !self.objects.faults.has_link_faults() {
+            return in_force;
+        }
         for fault in self.faults.iter().filter(|fault| self.connects(fault, hosts)) {
             if fault.kind.is_repair() {
                 // The end of a fault with a duration leaves the others in force.
@@ -140,7 +143,8 @@ impl<'a> Conditions<'a> {
         if fault.kind.is_repair() {
             return then.blamed(then.ended_by(fault)?);
         }
-        let end = self.faults.iter().find(|later| later.ends == Some(fault.id));
+        let later = &self.faults[self.faults.partition_point(|other| other.id <= fault.id)..];
+        let end = later.iter().find(|later| later.ends == Some(fault.id));
         let last = end.map_or(self, |end| Conditions::before(end.id, self.objects));
         let lasting = |find: fn(Self, HostId) -> Option<&'a AppliedFault>, host: HostId| {
             find(then, host).filter(|older| find(last, host).is_some_and(|still| still.id == older.id))

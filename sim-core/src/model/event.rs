@@ -63,31 +63,40 @@ pub struct AppliedFault {
 
 /// The faults and repairs of a run so far, in order.
 #[derive(Clone, Debug, Default)]
-pub struct FaultLog(Vec<AppliedFault>);
+pub struct FaultLog {
+    faults: Vec<AppliedFault>,
+    has_link_faults: bool,
+}
 
 impl FaultLog {
     /// Adds a fault unless it is known.
     pub(crate) fn add(&mut self, fault: AppliedFault) {
-        if self.0.last().is_none_or(|last| last.id < fault.id) {
-            self.0.push(fault);
+        if self.faults.last().is_none_or(|last| last.id < fault.id) {
+            self.has_link_faults |= fault.kind.link().is_some();
+            self.faults.push(fault);
         }
+    }
+
+    /// True if any of them concerns a link. A year of failing hosts has thousands that do not.
+    pub(crate) fn has_link_faults(&self) -> bool {
+        self.has_link_faults
     }
 
     /// The fault or repair with this number, if the event is one.
     #[must_use]
     pub fn get(&self, id: FactId) -> Option<&AppliedFault> {
-        self.0.get(self.before(id).len()).filter(|fault| fault.id == id)
+        self.faults.get(self.before(id).len()).filter(|fault| fault.id == id)
     }
 
     /// The faults that were applied before the fact `id`.
     #[must_use]
     pub fn before(&self, id: FactId) -> &[AppliedFault] {
-        &self.0[..self.0.partition_point(|fault| fault.id < id)]
+        &self.faults[..self.faults.partition_point(|fault| fault.id < id)]
     }
 
     /// All applied faults, in order.
     #[must_use]
     pub fn all(&self) -> &[AppliedFault] {
-        &self.0
+        &self.faults
     }
 }

@@ -324,13 +324,6 @@ impl Images {
         self.entry(reference).map_or(&self.unlisted, |image| image.on.get(&host).unwrap_or(&image.profile))
     }
 
-    /// False if an image has the same profile on all hosts.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn differs_by_host(&self, reference: &str) -> bool {
-        self.entry(reference).is_some_and(|image| !image.on.is_empty())
-    }
-
     fn entry(&self, reference: &str) -> Option<&ImageSetup> {
         by_image(&self.listed, reference)
     }
