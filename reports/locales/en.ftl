@@ -5684,6 +5684,7 @@ site-section = Sites
 site-unmeasured = { $name }: the run ended before it was measured
 site-figure = { $name }: available for { $share }, which equals { $time } of downtime
 site-greatest = Greatest cost, { $time }: { $clause }.
+site-greatest-alike = Greatest cost, { $time }: the same cause as for { $site }.
 site-next = Next: { $costs }.
 site-damaged = Not in this figure: two tasks of { $service } wrote to the same files, which damaged the data.
 site-fix = Fix for { $fix }. With that, on the same failures: { $share }.

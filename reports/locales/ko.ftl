@@ -5322,6 +5322,7 @@ site-section = 사이트
 site-unmeasured = { $name }: 측정하기 전에 실행이 끝났습니다
 site-figure = { $name }: 가용성 { $share }, 다운타임 { $time }에 해당
 site-greatest = 가장 큰 손실 { $time }: { $clause }.
+site-greatest-alike = 가장 큰 손실 { $time }: 원인은 { $site } 사이트와 같습니다.
 site-next = 그다음: { $costs }.
 site-damaged = 이 수치에 없는 것: { $service }의 두 태스크가 같은 파일에 써서 데이터가 손상되었습니다.
 site-fix = 해결책 - { $fix }. 같은 장애에서의 가용성: { $share }.

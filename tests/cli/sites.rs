@@ -54,6 +54,25 @@ fn designs_are_ranked_as_their_users_would_rank_them() {
 }
 
 #[test]
+fn a_cause_that_two_sites_share_is_told_once() {
+    let folder = folder("site-shared-cause");
+    let stack = r#"
+services:
+  shop: { image: shop, ports: ["80:80"], environment: { DB_HOST: db }, deploy: { replicas: 2 } }
+  wiki: { image: wiki, ports: ["81:80"], environment: { DB_HOST: db }, deploy: { replicas: 2 } }
+  db: { image: db, volumes: [rows:/data], deploy: { placement: { constraints: [node.hostname == worker-1] } } }
+volumes: { rows: {} }
+"#;
+    fs::write(folder.join("stack.yml"), stack).expect("it can be written");
+    let text = output(&folder, "run -c stack.yml s --mtbf 10d --until 30d");
+    for sentence in
+        ["s_db was down (no suitable node)", "Only the application", "the same cause as for port 8"]
+    {
+        assert_eq!(text.matches(sentence).count(), 1, "{sentence}\n{text}");
+    }
+}
+
+#[test]
 fn the_chart_of_harm_shows_what_a_site_has_lost() {
     let folder = folder("site-chart");
     fs::copy(stacks().join("site.yml"), folder.join("site.yml")).expect("it can be copied");

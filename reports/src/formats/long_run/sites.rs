@@ -32,7 +32,12 @@ pub(super) fn figures_and_section(
     let mut parts: Vec<Part> = sentences.into_iter().map(Part::plain).collect();
     for (index, impact) in impacts.iter().enumerate() {
         parts.extend((index <= limit).then_some(Part::Gap));
-        let details = if index < limit { explanation(words, impact, style) } else { Vec::new() };
+        let details = if index >= limit {
+            Vec::new()
+        } else {
+            let alike = impacts[..index].iter().find(|other| have_same_greatest_cost(impact, other, words));
+            explanation(words, impact, alike.map(|other| other.site.name.as_str()), style)
+        };
         parts.push(Part::Statement { claim: (Tone::Heading, words.site_headline(impact)), details });
     }
     let limits = words.limits_of_year();
@@ -55,17 +60,36 @@ fn figures(words: &AnswerWords<'_>, impact: &SiteImpact<'_>) -> Option<Vec<Figur
     Some(vec![figure("column-availability", words.site_share(impact)?), figure("column-downtime", time)])
 }
 
-/// The sentences about what has cost a site most, its fix, and damaged data.
-fn explanation(words: &AnswerWords<'_>, impact: &SiteImpact<'_>, style: ReportStyle) -> Vec<(Tone, String)> {
+/// True if one obstacle of one service has cost both sites most, and neither has a fix with a figure of its own.
+fn have_same_greatest_cost(first: &SiteImpact<'_>, second: &SiteImpact<'_>, words: &AnswerWords<'_>) -> bool {
+    let has_own_figure = |impact: &SiteImpact<'_>| {
+        matches!(words.answer.site_fixes.by_site.get(&impact.site.name), Some(SiteFix::Change(_, Some(_))))
+    };
+    let (Some(cost), Some(other)) = (first.costs.first(), second.costs.first()) else { return false };
+    cost.service == other.service
+        && cost.reason == other.reason
+        && !has_own_figure(first)
+        && !has_own_figure(second)
+}
+
+/// The sentences about what has cost a site most, its fix, and damaged data. `alike` is an earlier site with the same cause.
+fn explanation(
+    words: &AnswerWords<'_>,
+    impact: &SiteImpact<'_>,
+    alike: Option<&str>,
+    style: ReportStyle,
+) -> Vec<(Tone, String)> {
     let locale = style.locale;
     let time = |cost: &SiteCost| locale.rounded_span(impact.as_time(cost.lost));
     let mut sentences = Vec::new();
     if let Some((greatest, others)) = impact.costs.split_first() {
-        sentences.push((
-            Tone::Plain,
-            say!(locale, "site-greatest", time = time(greatest), clause = words.site_cost(greatest)),
-        ));
-        sentences.extend(words.site_fix(impact));
+        if let Some(site) = alike {
+            sentences.push((Tone::Plain, say!(locale, "site-greatest-alike", time = time(greatest), site)));
+        } else {
+            let clause = words.site_cost(greatest);
+            sentences.push((Tone::Plain, say!(locale, "site-greatest", time = time(greatest), clause)));
+            sentences.extend(words.site_fix(impact));
+        }
         let mut parts = Vec::new();
         for cost in others.iter().take(style.limit(OTHER_COSTS_MAX)) {
             parts.push(format!("{} {}", time(cost), cost_label(cost, locale)));
