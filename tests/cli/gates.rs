@@ -468,6 +468,31 @@ fn a_year_says_which_sites_its_target_could_not_judge() {
 }
 
 #[test]
+fn a_year_does_not_vouch_for_a_site_that_cannot_reach_its_database() {
+    let untested = |stack: &str| {
+        let result = json(&folder_with("keep-uncounted", stack), " --mtbf 3000d --keep 99% --strict");
+        let problems = texts(&result["untested"], "problem");
+        assert_eq!(result["passed"], problems.is_empty());
+        problems.join("\n")
+    };
+    let with_db =
+        |keys: &str| STACK.replace("    volumes: [rows", &format!("    {keys}\n    volumes: [rows"));
+    let stopped = with_db("deploy: { replicas: 0 }");
+    let problems = [
+        untested(&STACK.replace("db:5432", "db:5433")),
+        untested(&(with_db("networks: [inner]") + "networks: { inner: {} }")),
+        untested(&stopped),
+    ];
+    expect![[r#"
+        no request has tested this: DATABASE_URL of web names port 5433 of db, but its image listens on 5432
+        no request has tested this: DATABASE_URL of web names db, but the two share no network
+        no request has tested this: DATABASE_URL of web names db, which has 0 replicas"#]]
+    .assert_eq(&problems.join("\n"));
+    assert_eq!(untested(&with_db("deploy: { placement: { constraints: [node.hostname == worker-1] } }")), "");
+    assert_eq!(untested(&format!("x-swarm-sim: {{ needs: {{ web: [] }} }}{stopped}")), "");
+}
+
+#[test]
 fn a_partition_is_not_tested_for_a_site_without_calls() {
     let scenario = format!(
         "{HOSTS}{SITE}  - {{ at: 30s, fault: {{ cut: [worker-1, all], for: 8s }} }}\nuntil: 120s\nexpect:\n- {{ site: shop, availability: 99% }}\n"

@@ -37,6 +37,9 @@ pub struct SiteModel {
     /// The host name of each site that has a route, by the name of the site.
     host_names: SortedMap<String, String>,
     dependencies: Dependencies,
+    /// The calls to services with 0 replicas, which are assumed not to be needed.
+    #[doc(hidden)]
+    pub calls_to_stopped: Vec<calls::Call>,
 }
 
 /// How sure it is that users notice an outage of a service.
@@ -97,7 +100,15 @@ impl SiteModel {
         let names: SortedSet<&String> =
             real.map(|create| &create.spec.annotations.name).chain(hints.depends_on.keys()).collect();
         let list = SiteList::new(sites, names);
-        SiteModel { list, entrances, load_balancer: hints.load_balancer, host_names, dependencies }
+        let calls_to_stopped = evidence::calls_to_stopped(services, hints);
+        SiteModel {
+            list,
+            entrances,
+            load_balancer: hints.load_balancer,
+            host_names,
+            dependencies,
+            calls_to_stopped,
+        }
     }
 
     /// The host name for which the users of a site ask its proxy. None if they connect to a port of its service.

@@ -7,7 +7,7 @@ use sim_core::model::{HostId, ObjectId, ServiceMode, Setup};
 use super::dependencies::Dependencies;
 use super::hints::SiteHints;
 use super::roles::{is_interface_of, is_monitoring};
-use crate::calls::{self, Directory};
+use crate::calls::{self, Call, Directory};
 use crate::profile::names::{
     has_socket, is_chore, is_front, is_published, is_store, name_in_stack, stack_of,
 };
@@ -50,6 +50,26 @@ pub(super) fn dependencies(
     }
     search.assume_stores(sites);
     search.found
+}
+
+/// The variables that name a service with 0 replicas, and would otherwise make it a need.
+pub(super) fn calls_to_stopped(services: &[&ServiceCreate], hints: &SiteHints) -> Vec<Call> {
+    let is_stopped = |create: &&&ServiceCreate| {
+        create.spec.mode == ServiceMode::Replicated { replicas: 0 } && !is_monitoring(&create.spec)
+    };
+    let stopped: SortedSet<&String> = services.iter().filter(is_stopped).map(|create| name(create)).collect();
+    if stopped.is_empty() {
+        return Vec::new();
+    }
+    let stores: SortedSet<&String> =
+        services.iter().filter(|create| is_store(&create.spec)).map(|create| name(create)).collect();
+    let mut calls = calls::of(services);
+    calls.retain(|call| {
+        stopped.contains(&call.service)
+            && !stores.contains(&call.caller)
+            && !hints.needs.contains_key(&call.caller)
+    });
+    calls
 }
 
 struct Search<'a> {

@@ -2,6 +2,7 @@
 mod fixes;
 #[cfg(test)]
 mod tests;
+mod uncounted;
 
 use scenarios::dump::Dump;
 use scenarios::edit::yaml;
@@ -11,7 +12,6 @@ use serde_json::{Value, json};
 use sim_core::kernel::{Ppm, SimDuration, SortedSet};
 
 use super::model::{Model, Site as Requests, is_meant_to_end};
-use super::settings::SettingsProblem;
 use super::start::{Input, Start};
 use super::{AuditOptions, AuditTarget, model_of, scenario, single_node};
 use crate::error::PlanError;
@@ -24,8 +24,6 @@ use crate::words::Names;
 const TIME_FOR_FIX: u64 = 600;
 /// The most sites that get requests. The others are measured by time.
 const REQUESTED_MAX: usize = 20;
-/// The most sentences about what is not counted.
-const UNCOUNTED_MAX: usize = 3;
 
 /// How often each host fails and for how long, and what the sites must achieve despite that.
 #[derive(Clone, Copy, Debug)]
@@ -156,6 +154,7 @@ impl Year {
                 "`swarm-sim plan` and `swarm-sim audit` say what is wrong with it.".to_owned(),
             ));
         }
+        gaps.extend(self.uncounted_in_sites());
         gaps
     }
 
@@ -235,25 +234,6 @@ impl Year {
             }
         }
         entry
-    }
-
-    /// A sentence for each mistake in the settings that may cost more than the figures show.
-    #[must_use]
-    pub fn uncounted(&self) -> Vec<String> {
-        let (model, broken) = (&self.model, self.broken());
-        let is_counted = |problem: &&SettingsProblem| {
-            model.broken_sites.iter().any(|site| site.confirms(&problem.finding))
-                || broken.iter().any(|name| problem.finding.service.as_ref() == Some(name))
-        };
-        let problems = model.unreachable.iter().filter(|problem| !is_counted(problem)).chain(&model.warnings);
-        let mut sentences: Vec<String> = problems
-            .map(|problem| model.input.unknown.show(&format!("Not counted: {}.", problem.finding.claim)))
-            .collect();
-        if sentences.len() > UNCOUNTED_MAX {
-            let more = sentences.split_off(UNCOUNTED_MAX - 1).len();
-            sentences.push(format!("Not counted: {more} more findings of `swarm-sim audit`."));
-        }
-        sentences
     }
 
     /// What the figures leave out and what they rest on, in sentences.
