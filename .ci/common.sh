@@ -1,4 +1,4 @@
-# What `run` and `full` share. They source it in the root of the repository.
+# What `run`, `full` and `package` share. They source it in the root of the repository.
 target=$(cargo metadata --no-deps --format-version 1 | sed 's/.*"target_directory":"\([^"]*\)".*/\1/')
 
 step() {
@@ -22,4 +22,12 @@ enter_page() {
     need chromium chromium
     cd tools/viewer/web
     npm ci --no-audit --no-fund
+}
+
+# One command builds all that is optimized. The long checks select the whole workspace too, so they get the same
+# features and build nothing again.
+use_release() {
+    cargo build --release --workspace --bin swarm-sim \
+        --test thousand_storms --test defects --test timelines --test gossip --test instructions
+    export PATH="$target/release:$PATH" SWARM_SIM="$target/release/swarm-sim"
 }

@@ -5,24 +5,38 @@ plan:
   image: rust:latest
   rules:
     - if: $CI_MERGE_REQUEST_IID
-  variables: { GIT_DEPTH: "0" }
+  variables: { GIT_DEPTH: "0", SWARM_SIM_REF: VERSION }
   cache: { key: swarm-sim, paths: [.swarm-sim], when: always }
-  script:
+  before_script:
     - apt-get update && apt-get install -y jq
-    # Builds only if the cached program is of another commit.
-    - cargo install --locked --root .swarm-sim --git "$SWARM_SIM_REPOSITORY" --rev VERSION swarm-sim
+  script:
+    # Takes the program of a release if its checksum is right. Otherwise it builds one, unless the cache has that commit.
+    - |
+      name=swarm-sim-${SWARM_SIM_REF#v}-$(uname -m)-unknown-linux-gnu folder=$(mktemp -d)
+      release=${SWARM_SIM_REPOSITORY%.git}/releases/download/$SWARM_SIM_REF
+      download() {
+        curl -sSfL -O "$release/$name.tar.gz" && curl -sSfL -O "$release/SHA256SUMS" &&
+          grep -F "  $name.tar.gz" SHA256SUMS | sha256sum --check && tar -xzf "$name.tar.gz"
+      }
+      program=$folder/$name/swarm-sim
+      if ! (cd "$folder" && download); then
+        echo "swarm-sim is built from its source: $SWARM_SIM_REF has no download with the right checksum"
+        cargo install --locked --root .swarm-sim --git "$SWARM_SIM_REPOSITORY" --rev "$SWARM_SIM_REF" swarm-sim
+        program=.swarm-sim/bin/swarm-sim
+      fi
     - |
       base=$CI_MERGE_REQUEST_DIFF_BASE_SHA
       if [ "$CI_MERGE_REQUEST_EVENT_TYPE" != detached ]; then base=HEAD^1; fi
       code=0 mark='<!-- swarm-sim -->'
       echo "$mark" > plan.md
-      env -u PLAN_TOKEN .swarm-sim/bin/swarm-sim plan --was "git:$base" stacks/*.yml \
+      env -u PLAN_TOKEN "$program" plan --was "git:$base" stacks/*.yml \
         --format markdown --fail-on new >> plan.md || code=$?
       if [ "$code" = 2 ]; then echo "swarm-sim could not make a plan: $CI_JOB_URL" >> plan.md; fi
+      cat plan.md
       notes="$CI_API_V4_URL/projects/$CI_PROJECT_ID/merge_requests/$CI_MERGE_REQUEST_IID/notes"
       api() { curl -sSf -H "PRIVATE-TOKEN: $PLAN_TOKEN" "$@"; }
       old=$(api "$notes?per_page=100&sort=asc" |
         jq -r --arg mark "$mark" '[.[] | select(.body | startswith($mark)) | .id][0] // empty')
-      if [ -n "$old" ]; then api -X PUT -F "body=<plan.md" "$notes/$old"
-      elif [ "$(tail -n 1 plan.md)" != '<!-- swarm-sim unchanged -->' ]; then api -F "body=<plan.md" "$notes"; fi
+      if [ -n "$old" ]; then api -X PUT -F "body=<plan.md" "$notes/$old" > /dev/null
+      elif [ "$(tail -n 1 plan.md)" != '<!-- swarm-sim unchanged -->' ]; then api -F "body=<plan.md" "$notes" > /dev/null; fi
       exit "$code"

@@ -1,4 +1,4 @@
-# Builds the program and the Python wheel for each platform. A tag such as v0.2.0 publishes them as a release.
+# Builds the program and the Python wheel for each platform, and the web site. A tag such as v0.2.0 publishes them as a release.
 name: release
 on:
   push: { tags: ["v*"] }
@@ -15,12 +15,13 @@ jobs:
   full:
     needs: describe
     uses: ./.github/workflows/full.yml
+    with: { repeatable-only: true }
   build:
     needs: describe
     strategy:
       fail-fast: false
       matrix:
-        # The program may need the C library that it was built with. The container keeps that older than the runner's.
+        # .ci/package installs Debian's packages, and needs root to try the program in an empty root folder.
         include:
           - { os: ubuntu-24.04, container: "rust:1.95-bookworm" }
           - { os: ubuntu-24.04-arm, container: "rust:1.95-bookworm" }
@@ -35,17 +36,30 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - if: matrix.container
-        run: apt-get update && apt-get install -y python-is-python3 python3-venv
+        run: apt-get update && apt-get install -y python3-venv
       - if: ${{ !matrix.container }}
         uses: actions/setup-python@v6
         with: { python-version: "3.12" }
       - run: rustup toolchain install 1.95 --profile minimal --component llvm-tools && rustup default 1.95
-      - run: bash .ci/package
+      - run: bash .ci/package program
       - uses: actions/upload-artifact@v4
-        with: { name: "${{ matrix.os }}", path: target/packages/*, if-no-files-found: error }
+        with: { name: "${{ matrix.os }}", path: target/packages/swarm*, if-no-files-found: error }
+  site:
+    needs: describe
+    runs-on: ubuntu-latest
+    container: rust:1.95-bookworm
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: { node-version: 22 }
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - run: bash .ci/package site
+      - uses: actions/upload-artifact@v4
+        with: { name: site, path: target/packages/swarm*, if-no-files-found: error }
   publish:
     if: github.ref_type == 'tag'
-    needs: [full, build]
+    needs: [full, build, site]
     runs-on: ubuntu-latest
     timeout-minutes: 15
     permissions: { contents: write }

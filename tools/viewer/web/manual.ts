@@ -6,17 +6,22 @@ import { dirname, join, relative } from 'node:path';
 const root = join(import.meta.dirname, '../../..');
 const docs = join(root, 'docs');
 
-/** Where the files outside the manual can be read. Without a public repository, that is this checkout. */
-function repository(): string {
+const LINK = /\[((?:[^[\]]|\[[^[\]]*\])*)\]\((?!https?:|#)([^)\s]+)\)/g;
+
+/** Where the files outside the manual can be read, if the site is built from a public repository. */
+function repository(): string | undefined {
   const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: name, GITHUB_SHA: commit } = process.env;
-  return server && name && commit ? `${server}/${name}/blob/${commit}` : `file://${root}`;
+  return server && name && commit ? `${server}/${name}/blob/${commit}` : undefined;
 }
 
-/** The target of a link of a page, on the site. mdBook makes `index.html` of each `README.md`. */
-function onSite(page: string, link: string): string {
+/** A link of a page as the site has it, or only its label if it leads nowhere. mdBook makes `index.html` of each `README.md`. */
+function onSite(page: string, label: string, link: string): string {
   const file = join(docs, dirname(page), link);
-  if (relative(docs, file).startsWith('..')) return `${repository()}/${relative(root, file)}`;
-  return page === 'SUMMARY.md' ? link : link.replace('README.md', 'index.md');
+  if (relative(docs, file).startsWith('..')) {
+    const address = repository();
+    return address ? `[${label}](${address}/${relative(root, file)})` : label;
+  }
+  return `[${label}](${page === 'SUMMARY.md' ? link : link.replace('README.md', 'index.md')})`;
 }
 
 export function buildManual(): void {
@@ -24,7 +29,7 @@ export function buildManual(): void {
   rmSync(copy, { recursive: true, force: true });
   cpSync(docs, copy, { recursive: true });
   for (const page of readdirSync(copy, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.md'))) {
-    const text = readFileSync(join(copy, page), 'utf8').replace(/\]\((?!https?:|#)([^)\s]+)\)/g, (_, link: string) => `](${onSite(page, link)})`);
+    const text = readFileSync(join(copy, page), 'utf8').replace(LINK, (_, label: string, link: string) => onSite(page, label, link));
     // The site has the contents in its sidebar, and the playground beside the manual.
     const playground = 'Try it in [the playground](../index.html). The sidebar also lists';
     writeFileSync(join(copy, page), text.replace('[The contents](SUMMARY.md) also list', playground));

@@ -90,11 +90,14 @@ export async function serve(...words: string[]): Promise<{ address: string; stop
 
 const TYPES: Record<string, string> = { '.html': 'text/html', '.css': 'text/css', '.js': 'text/javascript', '.xz': 'application/octet-stream' };
 
-/** Serves a folder, as any static host does. */
+const SUBFOLDER = '/~teacher/week%201/';
+
+/** Serves a folder as any static host does, and not at its root. */
 export async function serveFolder(folder: string): Promise<{ address: string; stop: () => void }> {
   const server = createServer((request, response) => {
     const path = (request.url ?? '/').replace(/[?#].*/, '').replace(/\/$/, '/index.html');
-    readFile(join(folder, path)).then(
+    if (!path.startsWith(SUBFOLDER)) return void response.writeHead(404).end();
+    readFile(join(folder, path.slice(SUBFOLDER.length))).then(
       (data) => response.writeHead(200, { 'content-type': TYPES[extname(path)] ?? 'text/plain' }).end(data),
       () => response.writeHead(404).end(),
     );
@@ -102,7 +105,7 @@ export async function serveFolder(folder: string): Promise<{ address: string; st
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const address = server.address();
   if (typeof address !== 'object' || !address) throw new Error('the folder is not served');
-  return { address: `http://127.0.0.1:${address.port}/`, stop: () => void server.close() };
+  return { address: `http://127.0.0.1:${address.port}${SUBFOLDER}`, stop: () => void server.close() };
 }
 
 /** The hash of a run, as the program prints it. */

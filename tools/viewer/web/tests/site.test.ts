@@ -15,7 +15,7 @@ import { NAMES, solution } from './reconcilers';
 vi.setConfig({ testTimeout: 120_000, hookTimeout: 60_000 });
 
 const root = join(import.meta.dirname, '../../../..');
-const site = join(root, 'target/site');
+const site = process.env.SITE ?? join(root, 'target/site');
 let browser: Browser;
 let served: Awaited<ReturnType<typeof serveFolder>>;
 beforeAll(async () => {
@@ -169,7 +169,7 @@ test('every link and anchor of the manual leads somewhere', () => {
   const pages = readdirSync(manual, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.html') && name !== '404.html');
   const texts = new Map(pages.map((name) => [join(manual, name), readFileSync(join(manual, name), 'utf8')]));
   const broken = [...texts].flatMap(([page, text]) =>
-    [...text.matchAll(/<(?:a|img) [^>]*(?:href|src)="(?![a-z]+:)([^"#]*)#?([^"]*)"/g)]
+    [...text.matchAll(/<(?:a|img) [^>]*(?:href|src)="(?!https?:)([^"#]*)#?([^"]*)"/g)]
       .filter(([, path, anchor]) => {
         const file = path ? join(dirname(page), path) : page;
         return !existsSync(file) || (anchor && !texts.get(file)?.includes(`id="${decodeURIComponent(anchor)}"`));
