@@ -1897,6 +1897,10 @@ memory-largest = { $first ->
     [0] the largest other programs are { $holders }
    *[other] at the first kill, the largest other programs are { $holders }
   }
+memory-other-hosts = { $count ->
+    [one] 1 other node runs
+   *[other] { $count } other nodes run
+  } out of memory too
 memory-rest = { $first ->
     [0] the rest is used by { $holders }
    *[other] at the first kill, the rest is used by { $holders }

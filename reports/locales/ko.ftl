@@ -1305,6 +1305,7 @@ memory-largest = { $first ->
     [0] 메모리를 많이 쓰는 다른 프로그램은 { $holders }
    *[other] 첫 종료 시점에 메모리를 많이 쓰는 다른 프로그램은 { $holders }
   }
+memory-other-hosts = 다른 노드 { $count }개에서도 메모리가 바닥납니다
 memory-rest = { $first ->
     [0] 나머지 메모리는 { $holders }에서 사용 중
    *[other] 첫 종료 시점에 나머지 메모리는 { $holders }에서 사용 중

@@ -2,7 +2,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use expect_test::expect_file;
+use expect_test::{expect, expect_file};
 use serde_json::Value;
 
 use crate::common::with_advice::run;
@@ -248,4 +248,39 @@ fn a_stranded_task_does_not_wait_for_a_node_that_is_back() {
 - { at: 150s, docker: service update -d --force web }";
     let answer = brief("stranded", timeline);
     assert!(answer.contains("s Pending (the") && !answer.contains("without a suitable"), "{answer}");
+}
+
+#[test]
+fn a_share_of_requests_holds_for_all_its_sources_and_all_its_time() {
+    let folder = folder("answer-uneven-sources");
+    let scenario = r#"
+name: a
+cluster: { managers: 1, workers: 2 }
+timeline:
+  - { at: 0s, docker: "service create -d --name web -p 80:80 --constraint node.role==manager web" }
+  - { at: 10s, traffic: { name: near, to: "web:80", through: [worker-1], rate: 10/s, for: 100s } }
+  - { at: 10s, traffic: { name: far, to: "web:80", through: [worker-2], rate: 10/s, for: 100s } }
+  - { at: 30s, fault: { crash: [worker-1, worker-2] } }
+  - { at: 40s, fault: { restart: worker-1 } }
+  - { at: 90s, fault: { restart: worker-2 } }
+"#;
+    fs::write(folder.join("a.yaml"), scenario).expect("it can be written");
+    let answer = run(&folder, &["run", "a.yaml", "--brief"]).stdout;
+    expect!["a: 56 % of requests to web failed for 60.4 s."]
+        .assert_eq(answer.lines().next().expect("it has a headline"));
+}
+
+#[test]
+fn the_answer_counts_all_nodes_that_run_out_of_memory() {
+    let folder = folder("answer-all-out-of-memory");
+    let scenario = r#"
+name: a
+cluster: { managers: [{ name: m1, memory: 2g }], workers: [{ name: w1, memory: 2g }, { name: w2, memory: 2g }] }
+images: { app: { memory: 1200M } }
+timeline: [{ at: 0s, docker: "service create -d --name app --replicas 6 app" }]
+"#;
+    fs::write(folder.join("a.yaml"), scenario).expect("it can be written");
+    let answer = run(&folder, &["run", "a.yaml", "--brief"]).stdout;
+    let words: Vec<&str> = answer.split_whitespace().collect();
+    assert!(words.join(" ").contains("2 other nodes run out of memory too"), "{answer}");
 }

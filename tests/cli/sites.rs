@@ -73,6 +73,29 @@ volumes: { rows: {} }
 }
 
 #[test]
+fn the_port_of_a_proxy_is_measured_by_the_requests_for_its_dashboard() {
+    let folder = folder("site-dashboard");
+    let stack = r#"
+services:
+  proxy:
+    image: traefik:v3.6
+    command: [--providers.swarm, --entrypoints.web.address=:80, --api]
+    ports: ["80:80"]
+    volumes: [/var/run/docker.sock:/var/run/docker.sock]
+    deploy:
+      placement: { constraints: [node.role == manager] }
+      labels:
+        - traefik.http.routers.admin.rule=Host(`admin.example`)
+        - traefik.http.routers.admin.service=api@internal
+        - traefik.http.services.admin.loadbalancer.server.port=8080
+"#;
+    fs::write(folder.join("stack.yml"), stack).expect("it can be written");
+    let result = json(&folder, "run stack.yml --mtbf 3000d --keep 99% --strict --no-advice");
+    assert_eq!(result["sites"].as_array().map(Vec::len), Some(2));
+    assert_eq!(result["passed"], true, "{}", result["untested"]);
+}
+
+#[test]
 fn the_chart_of_harm_shows_what_a_site_has_lost() {
     let folder = folder("site-chart");
     fs::copy(stacks().join("site.yml"), folder.join("site.yml")).expect("it can be copied");

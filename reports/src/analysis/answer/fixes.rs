@@ -1,8 +1,8 @@
 //! Chooses the fixes of a finding: first what removes its cause, then what could not be tried, then what only softens it.
 use sim_core::internal::SortIndirect;
 use sim_core::internal::obstacles::ObstacleKind;
-use sim_core::model::ObjectId;
 use sim_core::model::setup::Origin;
+use sim_core::model::{ObjectId, ProxyProblem};
 
 use super::RunAnswer;
 use super::findings::{Finding, RootCause};
@@ -11,7 +11,7 @@ use crate::analysis::fix::{ClientFix, EditKind, FixAction, FixStep, ProxyFix, Se
 use crate::analysis::incidents::Reason;
 use crate::analysis::losses::{Remedy, TestedAdvice, WithheldAdvice};
 use crate::analysis::repairs::{RepairEffect, RepairVerdict};
-use crate::analysis::request_reasons::{ReasonShare, RequestReasonKind};
+use crate::analysis::request_reasons::{ReasonShare, RequestReason};
 
 /// What is known about the changes against a finding.
 pub(crate) struct Repairs<'a> {
@@ -147,12 +147,12 @@ impl<'a> RunAnswer<'a> {
             let has_load_balancer = finding.sources.iter().any(|source| {
                 matches!(traffic[source.index()].origin, Origin::Outside { check: Some(_), .. })
             });
-            // A proxy can have a mistake of its own for each service.
+            // A proxy can have a mistake of its own for each service. That it knows no task follows from the main reason.
             let of_proxy = finding
                 .request_reasons
                 .iter()
                 .skip(1)
-                .filter(|share| share.kind() == RequestReasonKind::Proxy);
+                .filter(|share| matches!(share.reason(), RequestReason::Proxy { problem, .. } if *problem != ProxyProblem::NoTask));
             let shares = main.into_iter().chain(of_proxy);
             fixes.extend(shares.map(|share| Fix::ByReason { share, has_load_balancer }));
         }

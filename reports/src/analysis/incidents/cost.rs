@@ -134,17 +134,18 @@ impl RequestLoss {
             }
         }
         let first = SimTime::from_secs(spans.values().map(|span| span.start).min()?);
-        let end = SimTime::from_secs(spans.values().map(|span| span.end).max()?).min(recording.ended);
-        let period = exact_period(parts, first..end, recording);
+        let last_second = SimTime::from_secs(spans.values().map(|span| span.end).max()? - 1);
+        let period = exact_period(parts, first..(last_second + SECOND).min(recording.ended), recording);
         let (mut sent, mut is_total, mut is_lasting) = (0, true, false);
         for (source, seconds) in &spans {
             let tally = &recording.tallies[source.index()];
-            let [start, end] = [seconds.start, seconds.end].map(SimTime::from_secs);
-            let counts = tally.between(start, end);
+            // A source that was harmed only briefly counts for the whole period, of which the share is told.
+            let counts = tally.between(first, last_second + SECOND);
             // Requests in flight at the end of the run have no outcome yet.
             sent += counts.answered + counts.failed();
             // The first and the last second also have requests from before and after.
-            is_total &= tally.between(start + SECOND, SimTime::from_secs(seconds.end - 1)).answered == 0;
+            is_total &= tally.between(first + SECOND, last_second).answered == 0;
+            let [start, end] = [seconds.start, seconds.end].map(SimTime::from_secs);
             let is_answered_after = |time: SimTime| has_answer(tally, time..recording.ended + SECOND);
             // If only a share of the requests fails, the last few can be answered.
             let fails_at_end = || {

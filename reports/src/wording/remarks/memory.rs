@@ -1,7 +1,8 @@
 //! Programs that the kernel kills for lack of memory. Docker's own output only shows the exit code 137.
 use sim_core::Recording;
 use sim_core::internal::{Event, EventRecord};
-use sim_core::model::{MemoryShare, OomKill, OomScope, Subject, size_text};
+use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::model::{HostId, MemoryShare, OomKill, OomScope, Subject, size_text};
 
 use super::Remark;
 use crate::analysis::series::{Merger, Series};
@@ -12,6 +13,7 @@ use crate::wording::locale::Locale;
 pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
     let mut merger = Merger::new();
     let mut shares = Vec::new();
+    let mut full_hosts: SortedMap<_, SortedSet<HostId>> = SortedMap::new();
     for record in events {
         if let Event::MemoryInUse(&share) = record.fact {
             shares.push(share);
@@ -19,10 +21,25 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
         let Event::OutOfMemory(kill) = record.fact else { continue };
         let service = recording.census.task(kill.task).and_then(|task| task.service);
         let host = (kill.scope == OomScope::Host).then_some(kill.host);
+        full_hosts.entry(service).or_default().extend(host);
         let key = (service, host, kill.available_bytes, kill.is_child);
         merger.add(key, (record.time, kill.task, (kill, std::mem::take(&mut shares))), |_| true);
     }
-    merger.series.iter().map(|series| remark(series, recording, locale)).collect()
+    let mut remarks = Vec::new();
+    for series in &merger.series {
+        let (kill, _) = series.first;
+        let mut remark = remark(series, recording, locale);
+        // A short answer has only the first warning about a service, so that one counts the other hosts.
+        if kill.scope == OomScope::Host {
+            let service = recording.census.task(kill.task).and_then(|task| task.service);
+            let count = full_hosts.remove(&service).map_or(0, |hosts| hosts.len() - 1);
+            if count > 0 && service.is_some() {
+                remark.sentence += &format!("; {}", say!(locale, "memory-other-hosts", count));
+            }
+        }
+        remarks.push(remark);
+    }
+    remarks
 }
 
 /// `the kernel kills web.1 at the memory limit of 200 MiB`. `who` names the tasks.

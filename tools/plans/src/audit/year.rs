@@ -134,6 +134,11 @@ impl Year {
             return Vec::new();
         }
         let (model, measured, unmeasured) = (&self.model, self.sites(), self.unmeasured());
+        let is_entered = |proxy: &String| {
+            let has_route =
+                |site: &&Site| model.site_model.host_name(site).is_some() && site.entry() == proxy;
+            measured.iter().filter(has_route).any(|site| self.requests_to(site).is_some())
+        };
         let mut gaps = Vec::new();
         for site in &model.site_model.list.sites {
             let name = model.input.unknown.show(&site.name);
@@ -145,6 +150,12 @@ impl Year {
                 }
                 (None, None) => format!("the site {name} was not measured"),
                 (None, Some(index)) if self.requests_to(&measured[index]).is_some() => continue,
+                // The port of a proxy answers nothing itself, and is measured by the requests for its host names.
+                (None, Some(_))
+                    if model.site_model.host_name(site).is_none() && is_entered(&site.service) =>
+                {
+                    continue;
+                }
                 (None, Some(_)) => format!(
                     "no request reached the site {name}, so only the uptime of its services was measured"
                 ),
