@@ -49,6 +49,9 @@ class Forge(ThreadingHTTPServer):
         if path == f"/repos/tools/swarm-sim/releases/tags/v{VERSION}":
             assets = [{"name": name, "url": f"http://api.{GITHUB}{DOWNLOADS}{name}"} for name in self.files]
             return json.dumps({"tag_name": f"v{VERSION}", "assets": assets}).encode()
+        if path == "/graphql":
+            # The client also looks for a draft with that tag.
+            return json.dumps({"data": {"repository": {"release": None}}}).encode()
         if path == NOTES and method == "POST":
             self.comments.append(body.decode())
         return b"[]" if path == NOTES else None
