@@ -102,6 +102,30 @@ fn recoveries_take_as_long_as_in_exact_runs_with_the_same_failures() {
     }
 }
 
+#[test]
+fn a_fault_and_its_repair_meet_the_timers_in_every_phase() {
+    for (heartbeat, kind) in [("5s", "time_until_listed_as_healed_ns"), ("20s", "time_to_detect_ns")] {
+        let text = format!(
+            "name: phase
+cluster: {{ managers: 1, workers: 1, settings: {{ heartbeat: {heartbeat} }} }}
+timeline:
+  - {{ at: 0s, docker: service create -d --name web --constraint node.role==worker web }}
+  - {{ at: 5m, fault: {{ cut: [worker-1, all], for: 6m }} }}
+until: 12m"
+        );
+        let [exact, fast] = [false, true].map(|fast_forward| {
+            let time = |seed| {
+                let measurements = outcome(&text, seed, fast_forward).recording.measurements;
+                let measurement = measurements.iter().find(|measurement| measurement.kind().name == kind);
+                measurement.and_then(|measurement| measurement.value).expect("it is measured") as f64
+            };
+            (0..500).map(time).collect::<Vec<_>>()
+        });
+        let (distance, critical) = distance(&exact, &fast);
+        assert!(distance < critical, "{kind} with a heartbeat of {heartbeat}: distance {distance:.3}");
+    }
+}
+
 /// Asserts that the mean of some runs is within four standard errors of what theory says.
 #[track_caller]
 fn assert_mean(what: &str, values: &[f64], expected: f64) {

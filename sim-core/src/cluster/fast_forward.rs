@@ -3,12 +3,12 @@
 //! Every pending event is *periodic* or *fixed*. Periodic ones are the ticks, heartbeats, retries and messages with which components
 //! keep each other informed. Fixed ones change something at their time: an entry of the timeline, the end of a restart delay, the
 //! renewal of a certificate. A cluster is *steady* if its periodic events have come round without changing anything. A jump then
-//! postpones all of them until shortly before the next fixed event, so they go on there in the phase that they had.
+//! postpones all of them until shortly before the next fixed event, which meets them in a random phase.
 //!
 //! The clock itself runs as usual, so whatever depends on the age of something is right after a jump.
 //! Requests take their own shortcuts, in `traffic::bulk`.
 use super::{Power, SimulatedCluster, View, is_liveness, quiet};
-use crate::kernel::{Ppm, SimDuration, SimTime, SortIndirect};
+use crate::kernel::{Ppm, SimDuration, SimTime, SortIndirect, Stream};
 use crate::model::hindrance::{Hindrance, Hindrances};
 use crate::model::{
     ExtendedFact, ExtendedRecord, Fact, FactRecord, HostId, ProxyFact, RaftRole, SessionEvent,
@@ -33,8 +33,10 @@ const QUIET_TIME_WITHOUT_AGREEMENT: SimDuration = SimDuration::from_secs(900);
 const QUIET_TIME_OF_ELECTION: SimDuration = SimDuration::from_secs(900);
 /// How often the periodic events must come round after that. The timer of a deadline first fires too early.
 const ROUNDS: u8 = 2;
-/// How long before a fixed event a jump ends.
+/// How long before a fixed event a jump ends at the latest.
 const LEAD_TIME: SimDuration = SimDuration::from_secs(1);
+/// A time in which agents and managers make several attempts to reach a lost host, or to elect a leader.
+const RETRY_PERIODS: SimDuration = SimDuration::from_secs(60);
 /// The shortest jump, and the pause between two looks at a cluster that cannot jump.
 const JUMP_MIN: SimDuration = SimDuration::from_secs(10);
 /// A jump over polls of proxies or health checks is a multiple of this time, so that the usual ones keep their phase to the timeline.
@@ -67,6 +69,8 @@ pub(crate) struct FastForward {
     /// What has changed last.
     reason: Hindrance,
     hindrances: Hindrances,
+    /// Chooses where jumps end.
+    random: Stream,
 }
 
 /// The next times at which something happens to a steady cluster.
@@ -175,6 +179,7 @@ impl SimulatedCluster {
             last_look: now,
             reason: Hindrance::Nodes,
             hindrances: Hindrances::default(),
+            random: Stream::named(self.seed, "fast-forward"),
         }));
         effects.queue.push(now + QUIET_TIME, Event::FastForward);
     }
@@ -207,7 +212,9 @@ impl SimulatedCluster {
         let unit = if horizon.has_polls { POLL_PERIODS.as_secs() } else { 1 };
         let time_before =
             |time: SimTime, lead| SimDuration::from_secs(time.since(now + lead).as_secs() / unit * unit);
-        let steady_time = time_before(horizon.change, LEAD_TIME);
+        // A jump begins just after a periodic event. With a constant lead time, faults would tend to meet the same phase of it.
+        let extra_units = state.random.below(self.cycle_in_seconds(effects).div_ceil(unit));
+        let steady_time = time_before(horizon.change, LEAD_TIME + SimDuration::from_secs(extra_units * unit));
         let renewal = horizon.renewal.filter(|time| *time + RENEWAL_TIME < now + steady_time);
         let length = renewal.map_or(steady_time, |time| time_before(time, RENEWAL_TIME));
         if length >= JUMP_MIN {
@@ -220,6 +227,15 @@ impl SimulatedCluster {
         }
         state.changes_at(horizon.change, horizon.is_of_node);
         horizon.change + QUIET_TIME_OF_TASKS
+    }
+
+    /// A whole number of heartbeat periods, in which the periodic events go through all their phases.
+    fn cycle_in_seconds(&self, effects: &Effects) -> u64 {
+        let stored = View::of_observer(self, effects).store().and_then(|store| store.cluster());
+        let spec = stored.map_or(&self.setup.settings.cluster, |cluster| &cluster.spec);
+        let period = spec.heartbeat_period.as_secs().max(1);
+        let periods = if self.is_free_of_faults(effects) { 1 } else { RETRY_PERIODS.as_secs() / period };
+        period * periods.max(1)
     }
 
     /// When to look again at a cluster that is not known to be steady. None if it is steady.
