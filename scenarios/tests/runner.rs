@@ -114,7 +114,7 @@ fn the_library_keeps_its_promises_whatever_the_seed() {
 #[test]
 fn the_census_agrees_with_the_store() {
     let mut compared = 0;
-    for name in library::names() {
+    for name in effort::named(library::names()) {
         let outcome = run(&of_library(name), RunOptions::default());
         let (objects, view) = (&outcome.recording.census, outcome.simulation.view());
         // Some scenarios end without a manager.
@@ -138,7 +138,7 @@ fn the_census_agrees_with_the_store() {
             );
         }
     }
-    assert!(compared > 50, "only {compared} scenarios were compared");
+    assert!(compared > effort::share_of_named(50), "only {compared} scenarios were compared");
 }
 
 /// Counts the calls of an observer.

@@ -149,7 +149,7 @@ fn the_other_scripts_of_the_table_are_refused() {
 fn what_is_not_understood_is_refused_in_both() {
     let deep = |open: &str, close: &str| format!("echo {}1{}", open.repeat(5_000), close.repeat(5_000));
     let lab = lab();
-    for (script, error) in [
+    for (script, error) in effort::rows([
         ("echo $((1/0))".to_owned(), "1/0: cannot calculate this"),
         ("echo $((08))".to_owned(), "08: cannot calculate this"),
         ("echo $((1<<2))".to_owned(), "1<<2: cannot calculate this"),
@@ -167,7 +167,7 @@ fn what_is_not_understood_is_refused_in_both() {
         (format!("echo $(({}1))", "- ".repeat(5_000)), "cannot calculate this"),
         (format!("echo {}", "{a,b}".repeat(40)), "maximum size of the words"),
         ("seq -9223372036854775808 9223372036854775807".to_owned(), "maximum number of commands"),
-    ] {
+    ]) {
         let (printed, log) = (typed(&mut lab.clone(), &script), logged(lab.clone(), "debian bash", &script));
         assert!(printed.contains(error), "{script:.40}: {printed:.200}");
         assert!(log.starts_with("swarm-sim: ") && log.contains("known"), "{script:.40}: {log:.200}");

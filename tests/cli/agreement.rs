@@ -96,13 +96,13 @@ fn a_database_that_locks_its_data_recovers_from_a_paused_update() {
 fn a_path_that_looks_shared_loses_no_data_in_any_command() {
     let stack = "services: { db: { image: 'mongo:7.0.14', volumes: ['/mnt/shared/db:/data/db'] } }";
     let folder = home("shared", &[("s.yml", stack), ("local.yml", &stack.replace("mnt/shared", "srv"))]);
-    for command in [
+    for command in effort::rows([
         "plan -c FILE",
         "audit FILE",
         "storm FILE --faults crash --runs 8",
         "survive FILE --seeds 0..1 --orders 1",
         "size FILE --workers 1",
-    ] {
+    ]) {
         let about_data = |file| {
             let words = [
                 "without its data",

@@ -137,7 +137,7 @@ fn sum(values: &Value, pointer: &str) -> u64 {
 
 #[test]
 fn each_case_reads_as_its_transcript() {
-    for (name, ..) in CASES {
+    for (name, ..) in effort::rows(CASES) {
         let text = output(&["run", &format!("{name}.yaml"), "--brief"]);
         expect_file![cases().join(name).with_extension("txt")].assert_eq(&text);
     }
@@ -145,7 +145,7 @@ fn each_case_reads_as_its_transcript() {
 
 #[test]
 fn each_case_names_its_real_cause_and_its_fix() {
-    for (name, cause, edit) in CASES {
+    for (name, cause, edit) in effort::rows(CASES) {
         let result = json(&["run", &format!("{name}.yaml")]);
         let first = &result["answer"]["findings"][0];
         let found = ["kind", "name"].map(|key| first["cause"][key].as_str().unwrap_or_default());

@@ -280,7 +280,7 @@ fn tasks_that_exit_with_0_and_are_not_replaced() {
 
 #[test]
 fn a_fast_loop_does_not_hide_a_slow_one() {
-    for seconds in [1, 40, 150] {
+    for seconds in effort::rows([1, 40, 150]) {
         let keys = format!(
             "command: sh -c 'sleep 300; exit 1' }}, fast: {{ image: app, command: sh -c 'sleep {seconds}; exit 1'"
         );

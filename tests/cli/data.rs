@@ -71,7 +71,7 @@ fn a_new_version_is_checked_or_said_not_to_be() {
         ("postgres:16", "postgres:latest", "/var/lib/postgresql/data", Some(UNKNOWN)),
         ("postgres:16.1", "postgres:16.2", "/var/lib/postgresql/data", None),
     ];
-    for (old, new, path, expected) in cases {
+    for (old, new, path, expected) in effort::rows(cases) {
         let plan = update("versions", old, new, &format!("volumes: ['dd:{path}'], {PINNED}"));
         assert_eq!([FAILS, UNKNOWN].into_iter().find(|part| plan.contains(part)), expected, "{plan}");
     }

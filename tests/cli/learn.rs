@@ -199,7 +199,7 @@ fn a_solution_must_leave_the_services_of_the_reference_solution() {
 #[test]
 fn without_input_a_mission_is_printed_up_to_its_goal() {
     let folder = folder("learn-printed");
-    for entry in course::entries() {
+    for entry in effort::rows(course::entries()) {
         let ran = learn(&folder, &[&entry.number.to_string()], "");
         assert_eq!((ran.code, ran.stderr.as_str()), (0, ""));
         reads(&ran, &["Step 1 of", "Why The answer is:", "Goal"]);
@@ -263,7 +263,7 @@ fn a_goal_under_kubernetes_says_what_was_seen_there_and_shows_both_runs() {
 #[test]
 fn wrong_figures_under_kubernetes_are_errors_or_flaws_of_the_mission() {
     let folder = folder("learn-figures");
-    for (figures, code, problem) in [
+    for (figures, code, problem) in effort::rows([
         ("service: web, created: 1", 0, "the steps show what they claim"),
         ("service: web, created: 2", 1, "Pods of web that Kubernetes created: 1."),
         ("service: wep, created: 1", 1, "has no `created` for wep"),
@@ -271,7 +271,7 @@ fn wrong_figures_under_kubernetes_are_errors_or_flaws_of_the_mission() {
         ("node: worker1, created: 1", 2, "`service`"),
         ("service: web, downtime: { min: 2s, max: 1s }", 2, "these bounds are empty"),
         ("service: web, created: 1s", 2, "write a whole number"),
-    ] {
+    ]) {
         let step = format!("    view: loop\n    kubernetes: [ {{ {figures} }} ]\n");
         fs::write(folder.join("own.yaml"), own_mission().replace("    view: loop\n", &step))
             .expect("the folder can be written to");
@@ -444,7 +444,7 @@ fn mistakes_in_a_mission_are_shown_in_its_own_file() {
         let line = mission.lines().position(|line| line.contains(old)).unwrap_or_default() + 1;
         (learn(&folder, &["own.yaml", "--verify"], ""), line)
     };
-    for (old, new, problem) in [
+    for (old, new, problem) in effort::rows([
         ("right: b", "right: c", "invalid answer `c`"),
         ("view: loop", "view: lop", "did you mean `loop`"),
         ("hints:", "hint:", "unknown key `hint`"),
@@ -455,17 +455,17 @@ fn mistakes_in_a_mission_are_shown_in_its_own_file() {
         ("kill_task: \"${task}\"", "crash: worker9", "worker9"),
         ("sleep 1", "slep 1", "slep"),
         ("solution: docker", "solution: dokcer", "dokcer"),
-    ] {
+    ]) {
         let (ran, line) = changed(old, new);
         let is_said = ran.stderr.contains(&format!("own.yaml:{line}:")) && ran.stderr.contains(problem);
         assert!(ran.code == 2 && is_said, "{new}: {}{}", ran.stdout, ran.stderr);
     }
-    for (old, new, flaw) in [
+    for (old, new, flaw) in effort::rows([
         ("curl: (7)", "Hello", "do not print what it claims"),
         ("scale web=2", "scale web=1", "The solution fails"),
         ("min: 1, max: 2", "max: 2", "doing nothing"),
         ("min: 1, max: 2", "min: 1", "This wrong solution reaches the goal"),
-    ] {
+    ]) {
         let (ran, _) = changed(old, new);
         assert!(ran.code == 1 && ran.stdout.contains(flaw), "{new}: {}{}", ran.stdout, ran.stderr);
     }

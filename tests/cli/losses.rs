@@ -81,11 +81,11 @@ until: 240s
 
 #[test]
 fn run_and_plan_agree_on_what_is_safe_for_the_same_files() {
-    for (name, mount, is_safe) in [
+    for (name, mount, is_safe) in effort::rows([
         ("volume", "data:/data", false),
         ("bind", "/srv/db:/data", false),
         ("read-only", "data:/data:ro", true),
-    ] {
+    ]) {
         let folder = folder(&format!("run-and-plan-{name}"));
         for (file, tag) in [("old.yml", 16), ("new.yml", 17)] {
             let service =

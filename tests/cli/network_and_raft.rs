@@ -62,7 +62,7 @@ pub fn rows<const N: usize>(table: &Value) -> Vec<[i64; N]> {
 
 #[test]
 fn the_capture_changes_no_hash_and_agrees_with_the_facts() {
-    for name in SCENARIOS {
+    for name in effort::rows(SCENARIOS) {
         let (outcome, page) = captured(name);
         let (plain, without) = play(library::text(name).expect("the library has it"), &mut NoRunObserver);
         assert_eq!(outcome.simulation.trace_hash(), plain.simulation.trace_hash(), "{name}");

@@ -83,7 +83,7 @@ fn settings_that_make_an_update_worse_are_new() {
         ("order", "update_config: {order: start-first}", ""),
         ("parallelism", "replicas: 2", "replicas: 2, update_config: {parallelism: 2}"),
     ];
-    for (name, old, new) in cases {
+    for (name, old, new) in effort::rows(cases) {
         let change = Change::new(name, &with(old), &bumped(&with(new)));
         change.says("--fail-on new", 1, "(assumed pull and start times). [new.yml:2]");
         change.says("", 1, "Before this change, an update always leaves a task running.");

@@ -66,7 +66,7 @@ fn an_image_that_is_described_under_a_wrong_name_gets_a_warning() {
         ("'shop/api:1': {}, 'docker.io/shop/api:2': {}, blog/editor: {}", None),
         ("shop/api: {}, shop/app: {}", None),
     ];
-    for (entries, mistake) in cases {
+    for (entries, mistake) in effort::rows(cases) {
         fs::write(folder.join("images.yml"), format!("images: {{ {entries} }}")).expect("it can be written");
         let expected = mistake.map(|(entry, image)| {
             format!("warning: images.yml:1: no service or container used the image `{entry}`. Did you mean `{image}`?")

@@ -139,9 +139,11 @@ fn the_outage_of_a_tool_for_administrators_is_a_problem_only_if_it_is_the_produc
     assert!(beside_app.contains("_app") && !beside_app.contains("_console"), "{beside_app}");
     let alone = edited("profile-admin-alone", "admin-tools.yml", "    ports: [\"80:80\"]\n", "");
     assert!(problems(&alone).contains("_console"));
-    for (image, is_tool) in
-        [("portainer/portainer-ce", true), ("grafana/grafana-oss", true), ("shop/flower-shop", false)]
-    {
+    for (image, is_tool) in effort::rows([
+        ("portainer/portainer-ce", true),
+        ("grafana/grafana-oss", true),
+        ("shop/flower-shop", false),
+    ]) {
         let renamed = edited("profile-admin-image", "admin-tools.yml", "dpage/pgadmin4", image);
         let audit = json(&renamed, "audit admin-tools.yml");
         let is_release = |risk: &&Value| {
@@ -216,7 +218,7 @@ fn a_declared_volume_is_found_behind_an_unknown_prefix() {
 /// The audit's claim about a single node, against an audit of a single node.
 #[test]
 fn what_a_single_node_does_not_have_is_missing_from_its_audit() {
-    for file in ["built-here", "attempts", "config-is-data", "split-state", "cache-first"] {
+    for file in effort::rows(["built-here", "attempts", "config-is-data", "split-state", "cache-first"]) {
         let assumed = json(&cases(), &format!("audit {file}.yml"));
         let single = json(&cases(), &format!("audit {file}.yml --managers 1 --workers 0"));
         assert!(single["risks"][0]["on_single_node"].is_null());

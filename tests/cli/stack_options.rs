@@ -102,7 +102,7 @@ impl Home {
 #[test]
 fn the_same_files_go_through_all_commands() {
     let home = Home::shop("all");
-    for command in COMMANDS {
+    for command in effort::rows(COMMANDS) {
         let printed = home
             .output(&format!("{command} -c base.yml -c prod.yml --env-file prod.env --images images.yml"));
         let unknown =
@@ -120,7 +120,7 @@ fn the_same_template_goes_through_all_commands() {
         "services: { api: { image: 'api:$TAG', environment: [PASSWORD=$PASSWORD], ports: ['80:80'] } }";
     home.write("render.sh", &format!("test -f \"$1\" && echo \"{stack}\""));
     let options = "-c site.tpl --render sh+render.sh+$1 --env-file prod.env --managers 1 --workers 1";
-    for command in COMMANDS {
+    for command in effort::rows(COMMANDS) {
         home.output(&format!("{command} {options}"));
     }
     home.says(&format!("run {options}"), "api:1.27");
@@ -181,12 +181,12 @@ fn a_stack_is_named_by_the_command_line_then_by_its_file() {
         &[("site.yml", SITE), ("named.yml", &SITE.replace("managers", "name: blog, managers"))],
     );
     fs::create_dir(home.0.join("shop")).expect("the folder is new");
-    for (stack, name) in [
+    for (stack, name) in effort::rows([
         ("named.yml", "blog"),
         ("-c named.yml", "blog"),
         ("-c named.yml shop", "shop"),
         ("shop=site.yml", "shop"),
-    ] {
+    ]) {
         home.says(&format!("plan {stack} --format json"), &format!("\"stack\": \"{name}\""));
         home.says(&format!("audit {stack} --format json"), &format!("\"{name}_web\""));
         home.says(&format!("why {stack} web --no-tie-check"), &format!("{name}_web"));

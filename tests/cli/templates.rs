@@ -13,7 +13,7 @@ const SERVICE: &str = "docker swarm init >/dev/null\n\
 fn a_template_prints_what_docker_prints_and_fails_where_docker_fails() {
     let recording = include_str!("../testdata/templates.jsonl");
     let folder = folder("templates");
-    for line in recording.lines() {
+    for line in effort::rows(recording.lines()) {
         let case: Value = serde_json::from_str(line).expect("each line is JSON");
         let template = case["template"].as_str().expect("each case has a template");
         let quoted = template.replace('\'', r"'\''");

@@ -188,14 +188,14 @@ fn why_names_the_network_that_traefik_cannot_use() {
 #[test]
 fn a_run_and_a_plan_agree_on_the_labels_that_a_version_reads() {
     let (old, new) = ("traefik.docker.network=front", "traefik.swarm.network=front");
-    for (version, labels, works) in [
+    for (version, labels, works) in effort::rows([
         ("v3.2.1", &[new][..], false),
         ("v3.2.1", &[old], true),
         ("v3.2.1", &[old, new], true),
         ("v3.2.2", &[new], true),
         ("v3.2", &[new], true),
         ("v3.2.2", &[old, new], false),
-    ] {
+    ]) {
         let labels: String = labels.iter().map(|label| format!("\n        - {label}")).collect();
         let networks = format!("    networks: [back, front]\n{}{labels}", ON_CONTAINERS.0);
         let changes = [

@@ -126,7 +126,7 @@ fn values_that_cannot_be_simulated_are_adjusted_with_a_remark() {
         ),
         (include_str!("../testdata/doctor/unusual/task-without-slot.json").to_owned(), "no valid slot"),
     ];
-    for (dump, remark) in cases {
+    for (dump, remark) in effort::rows(cases) {
         let folder = folder_with("adjusted", &dump);
         for command in COMMANDS.into_iter().take(if effort::runs_all_named() { COMMANDS.len() } else { 3 }) {
             let output = accepted(&folder, command);

@@ -9,7 +9,6 @@ use scenarios::{Scenario, ScenarioOptions};
 use sim_core::kernel::SimTime;
 use sim_core::model::NodeState;
 use sim_core::{NoObserver, Simulation};
-use test_each_file::test_each_path;
 
 fn shop() -> Cluster {
     let mut swarm = Cluster::builder().managers(3).workers(3).seed(7).start();
@@ -126,7 +125,10 @@ fn copies_continue_like_the_original() {
     assert_ne!(other.simulation().trace_hash(), hashes[0].0);
 }
 
-test_each_path! { for ["yaml"] in "./scenarios/library" as library => calls_give_the_same_facts_as_a_file }
+#[test]
+fn calls_give_the_same_facts_as_the_files_of_the_library() {
+    effort::check_files("library", ["yaml"], calls_give_the_same_facts_as_a_file);
+}
 
 /// Nothing that happens between two calls may depend on what comes after them.
 fn calls_give_the_same_facts_as_a_file([file]: [&Path; 1]) {

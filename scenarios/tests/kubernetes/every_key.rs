@@ -86,7 +86,7 @@ fn every_case_has_its_class() {
         cases().map(|[class, keys, text]| (class, keys, scenarios::edit::value(text).expect(text)));
     let (.., base) = cases.next().expect("the base");
     let compare = |file: &Json| kubernetes::compare(&parse(&file.to_string()), End::WhenSettled);
-    let wrong = cases.filter(|(class, _, part)| {
+    let wrong = effort::rows(cases).filter(|(class, _, part)| {
         let mut file = base.clone();
         merge(&mut file, &part["with"]);
         let control = compare(&file);

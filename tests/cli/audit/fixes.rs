@@ -98,12 +98,12 @@ fn no_rollback_is_advised_for_a_service_that_may_use_a_database() {
     let rolls_back =
         |audit: &Value| commands(audit).iter().any(|line| line.contains("failure-action rollback"));
     assert!(rolls_back(&audit_of_web("rollback", "environment: [MODE=fast]", "")));
-    for (keys, others) in [
+    for (keys, others) in effort::rows([
         ("environment: ['URL=postgres://outside.example/shop']", ""),
         ("environment: ['URL=${URL_OF_SOMETHING}']", ""),
         ("entrypoint: [start, --migrate]", ""),
         ("", "store: { image: store, volumes: ['/srv/store:/data'] }"),
-    ] {
+    ]) {
         let audit = audit_of_web("rollback", keys, others);
         assert!(!rolls_back(&audit), "{keys}{others}");
         let risk = risk(&audit, "no-rollback", "s_web");

@@ -49,7 +49,7 @@ fn an_outage_without_the_registry_ends_on_a_node_that_has_the_image() {
 
 #[test]
 fn a_service_in_a_crash_loop_is_down_although_it_answers_some_requests() {
-    for delay in 2..6 {
+    for delay in effort::rows(2..6) {
         let stack = format!(
             "services: {{ web: {{ image: app, ports: ['80:80'], deploy: {{ replicas: 2, restart_policy: {{ delay: {delay}s }} }} }} }}"
         );
@@ -65,7 +65,7 @@ fn a_port_that_fails_on_one_of_many_nodes_fails_for_good() {
     let stack = "services: { peer: { image: app, ports: [{ target: 80, published: 80, mode: host }],
         deploy: { mode: global, restart_policy: { delay: 20s, max_attempts: 20 } } } }";
     let folder = with_file("one-of-many", "s.yml", stack);
-    for workers in ["7", "9", "11"] {
+    for workers in effort::rows(["7", "9", "11"]) {
         let audit = audited(&folder, &["s.yml", "--workers", workers]);
         assert_has(&risk(&audit, "no-rollback", "s_peer")["text"], "fail until an operator intervenes");
     }

@@ -47,7 +47,9 @@ fn a_goal_can_free_each_aspect_and_its_other_right_solutions_count() {
     };
     let freeing =
         |aspects: &str| own_mission().replace("\ngoal:\n", &format!("\ngoal:\n  free: [ {aspects} ]\n"));
-    for aspects in ["nodes, restart-policies", "nodes, swarm-settings", "restart-policies, swarm-settings"] {
+    for aspects in
+        effort::rows(["nodes, restart-policies", "nodes, swarm-settings", "restart-policies, swarm-settings"])
+    {
         assert!(!passes(freeing(aspects)), "{aspects}");
     }
     assert!(passes(freeing("nodes, restart-policies, swarm-settings")));

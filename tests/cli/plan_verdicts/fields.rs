@@ -17,7 +17,7 @@ fn a_field_is_said_to_replace_tasks_only_if_the_run_replaces_them() {
         "deploy: {replicas: 2}, ports: ['80:80']",
     ];
     let change = Change::of("fields", ONE_NODE, "image: web, deploy: {replicas: 2}");
-    for service in services {
+    for service in effort::rows(services) {
         change.write("new.yml", &change.read("old.yml").replace("deploy: {replicas: 2}", service));
         let json: Value = serde_json::from_str(&change.says("PLAN --format json", 0, &[])).unwrap();
         let planned = &json["services"][0];

@@ -39,7 +39,7 @@ fn plan_and_audit_report_the_same_problems_with_settings() {
         ("volume-suspect", "not a volume driver", "image: app, volumes: ['odd:/data']"),
         ("proxy-settings", "removed in Traefik 3", BROKEN_PROXY),
     ];
-    for (code, words, service) in cases {
+    for (code, words, service) in effort::rows(cases) {
         let stack = format!(
             "x-swarm-sim: {{managers: 1}}\nservices:\n  app: {{{service}}}\n  other: {{image: other}}\nvolumes: {{odd: {{driver: overlay}}}}"
         );

@@ -102,12 +102,12 @@ fn assumed_labels_are_named() {
     let stack =
         "services: { db: { image: db, deploy: { placement: { constraints: [node.labels.disk == ssd] } } } }";
     let folder = with_file("assumed-labels", stack);
-    for arguments in [
+    for arguments in effort::rows([
         "survive s.yaml --seeds 0..1 --orders 1",
         "size s.yaml --most 1",
         "sweep s.yaml --seeds 0..1",
         "compare s.yaml s.yaml --seeds 0..6",
-    ] {
+    ]) {
         let output = printed(&folder, arguments);
         assert_eq!(
             output.matches("are assumed to satisfy the constraints of the stack: disk=ssd on ").count(),

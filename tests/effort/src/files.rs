@@ -15,6 +15,11 @@ pub fn named<T: AsRef<Path>>(cases: impl IntoIterator<Item = T>) -> impl Iterato
     cases.into_iter().filter(move |case| runs_all || is_sampled(&name(case.as_ref())))
 }
 
+/// The rows of a table of cases to run, which must not depend on each other. The first one is always among them.
+pub fn rows<T>(table: impl IntoIterator<Item = T>) -> impl Iterator<Item = T> {
+    table.into_iter().step_by(if runs_all_named() { 1 } else { crate::STEP })
+}
+
 /// The part of a count over all named cases that their sample must reach: half of its expected share.
 #[must_use]
 pub fn share_of_named(count: usize) -> usize {

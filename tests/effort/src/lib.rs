@@ -1,6 +1,6 @@
 //! How many of its cases a test runs.
 //!
-//! | | case files and other named cases | generated seeds |
+//! | | case files, named cases and rows of tables | generated seeds |
 //! |---|---|---|
 //! | `cargo test` | a sample | a sample |
 //! | `ALL_FILES=1`, which `.ci/run` sets | all | a sample |
@@ -8,7 +8,7 @@
 mod files;
 mod pool;
 
-pub use self::files::{check_files, files, named, runs_all_named, share_of_named};
+pub use self::files::{check_files, files, named, rows, runs_all_named, share_of_named};
 pub use self::pool::Pool;
 
 /// A sample has one of this many cases.

@@ -37,7 +37,7 @@ fn assert_only(findings: &[String], start: &str) {
 
 #[test]
 fn each_change_of_a_mount_is_one_finding() {
-    for (old, new, text) in [
+    for (old, new, text) in effort::rows([
         (
             "'data:/d'",
             "'other:/d'",
@@ -51,7 +51,7 @@ fn each_change_of_a_mount_is_one_finding() {
         ),
         ("'data:/d'", "'data:/e'", "no longer finds its data at /d"),
         ("'data:/d'", "'data:/d:ro'", "can no longer write to the volume shop_data"),
-    ] {
+    ]) {
         assert_only(&remounted("own:1", old, new), &format!("warning starts-without-data: db {text}"));
     }
     let renamed =

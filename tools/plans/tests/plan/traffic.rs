@@ -120,14 +120,14 @@ fn update_of_db(variable: &str) -> Plan {
 
 #[test]
 fn a_service_calls_the_one_that_it_names() {
-    for variable in [
+    for variable in effort::rows([
         "DATABASE_URL=postgres://me:pass/word@db:5432/shop?ssl=off",
         "PGHOST=shop_db",
         "BROKERS=one:9092,tasks.db:9092",
         "CACHE=store:6379",
         "DSN=user=me host=db",
         "DSN=me:secret@tcp(db:3306)/shop",
-    ] {
+    ]) {
         let plan = update_of_db(variable);
         let name = variable.split('=').next().expect("it has a name");
         says(found(&plan, "outage"), &format!("calls to db from api ({name}) fail"));
