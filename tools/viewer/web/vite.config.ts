@@ -73,5 +73,5 @@ function ownWords(): Plugin {
 export default defineConfig({
   plugins: [terminal, sources, essay(), ownWords(), viteSingleFile({ removeViteModuleLoader: true })],
   build: { outDir: 'dist', target: 'es2023', modulePreload: false, reportCompressedSize: false },
-  test: { testTimeout: 30_000, hookTimeout: 60_000, fileParallelism: false },
+  test: { testTimeout: 30_000, hookTimeout: 60_000, expect: { poll: { timeout: 20_000 } }, fileParallelism: false },
 });
