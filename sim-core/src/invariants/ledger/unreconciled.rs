@@ -34,18 +34,19 @@ impl Ledger {
 
     /// An orchestrator reads the slots of a changed service without the store's lock, so it can miss a replacement that is
     /// written before the leader's next rest. The updater that it starts itself writes later, but can revive a slot whose
-    /// tasks were reaped, and for which the orchestrator has filled another.
+    /// tasks were reaped, and for which the orchestrator has filled another. So can an earlier updater with an equal spec,
+    /// which goes on (spec orchestration 9.1).
     fn may_be_missed(&self, task: &Task, service: &Service) -> bool {
-        let updater = self
-            .rollouts
-            .get(&service.id)
-            .filter(|rollout| rollout.service.spec_version == service.spec_version);
-        match updater.filter(|rollout| rollout.new_tasks.contains_key(&task.id)) {
-            Some(_) => self
-                .store
-                .tasks_of_slot(service.id, task.slot)
-                .all(|other| other.id == task.id || !is_live(other)),
-            None => self.recent.services.contains_key(&service.id),
+        let is_recent = self.recent.services.contains_key(&service.id);
+        let updater =
+            self.rollouts.get(&service.id).filter(|rollout| rollout.new_tasks.contains_key(&task.id));
+        let Some(updater) = updater else { return is_recent };
+        let mut tasks = self.store.tasks_of_slot(service.id, task.slot);
+        let revives = tasks.all(|other| other.id == task.id || !is_live(other));
+        if updater.service.spec_version == service.spec_version {
+            revives
+        } else {
+            is_recent || (revives && updater.service.spec == service.spec)
         }
     }
 }
