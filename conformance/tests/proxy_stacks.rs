@@ -70,7 +70,7 @@ fn a_changed_result_is_noticed() {
             r#""exit":0,"output":"""#,
         ),
     ];
-    for (name, text, replacement) in changes {
+    for (name, text, replacement) in effort::rows(changes) {
         assert!(!changed(name, text, replacement).agrees(), "{name}");
     }
 }

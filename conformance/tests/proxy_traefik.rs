@@ -28,10 +28,11 @@ fn differences(report: &Report) -> Vec<&str> {
 
 #[test]
 fn all_runs_and_cases_agree() {
-    let files = ["a-proxy-changes.jsonl", "a-proxy-labels.jsonl"].map(|file| proxy::data().join(file));
-    let report = proxy::run(&files).expect("they are recordings");
-    assert!(report.passed(), "{}", report.text());
-    assert_eq!(report.traefik.cases(), 2 * 123 + 23);
+    for (file, cases) in effort::rows([("a-proxy-labels.jsonl", 23), ("a-proxy-changes.jsonl", 2 * 123)]) {
+        let report = proxy::run(&[proxy::data().join(file)]).expect("it is a recording");
+        assert!(report.passed(), "{}", report.text());
+        assert_eq!(report.traefik.cases(), cases);
+    }
 }
 
 #[test]

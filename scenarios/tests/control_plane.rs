@@ -28,6 +28,6 @@ test_each_path! { in "./scenarios/testdata/control" => goes_as_expected }
 fn goes_as_expected(file: &Path) {
     let text = fs::read_to_string(file).expect("the file can be read");
     let name = file.file_stem().and_then(|name| name.to_str()).expect("names are text");
-    let failed: Vec<String> = (0..SEEDS).flat_map(|seed| failures(&text, name, seed)).collect();
+    let failed: Vec<String> = effort::rows(0..SEEDS).flat_map(|seed| failures(&text, name, seed)).collect();
     assert!(failed.is_empty(), "{}", failed.join("\n"));
 }

@@ -104,7 +104,9 @@ fn recoveries_take_as_long_as_in_exact_runs_with_the_same_failures() {
 
 #[test]
 fn a_fault_and_its_repair_meet_the_timers_in_every_phase() {
-    for (heartbeat, kind) in [("5s", "time_until_listed_as_healed_ns"), ("20s", "time_to_detect_ns")] {
+    for (heartbeat, kind) in
+        effort::rows([("5s", "time_until_listed_as_healed_ns"), ("20s", "time_to_detect_ns")])
+    {
         let text = format!(
             "name: phase
 cluster: {{ managers: 1, workers: 1, settings: {{ heartbeat: {heartbeat} }} }}
@@ -163,7 +165,7 @@ fn a_swarm_lacks_a_leader_while_fewer_than_k_of_n_managers_are_up() {
     let (down, up) = (0.25_f64, 0.75_f64);
     let of_three = down.powi(3) + 3.0 * down.powi(2) * up;
     let of_five = down.powi(5) + 5.0 * down.powi(4) * up + 10.0 * down.powi(3) * up.powi(2);
-    for (managers, expected) in [(3, of_three), (5, of_five)] {
+    for (managers, expected) in effort::rows([(3, of_three), (5, of_five)]) {
         let text = format!(
             "name: quorum
 cluster: {{ managers: {managers} }}

@@ -87,7 +87,7 @@ fn an_application_is_added_to_the_basic_storm() {
 /// Storms that do not fully recover in time, as in the real system.
 #[test]
 fn storms_are_excused_for_what_the_real_system_does_as_well() {
-    for (seed, minutes, excuse) in [
+    for (seed, minutes, excuse) in effort::rows([
         // For three minutes, managers that cannot win delay the only one that can.
         (6_182, 10, Excuse::LateLeader),
         // A worker joins through a manager whose connection to the leader is still stalled by a cut.
@@ -96,7 +96,7 @@ fn storms_are_excused_for_what_the_real_system_does_as_well() {
         (268, 10, Excuse::StaysDown),
         // The leader drops the report that a node has returned.
         (2_248, 10, Excuse::KeepsOldState),
-    ] {
+    ]) {
         let outcome = outcome(seed, minutes, Sabotage::default());
         assert!(outcome.failure.is_none(), "storm {seed}: {:?}", outcome.failure);
         assert_eq!(outcome.excuses.into_iter().collect::<Vec<_>>(), [excuse], "storm {seed}");

@@ -155,11 +155,11 @@ fn an_audit_sees_a_loop_whether_or_not_a_task_runs_when_it_looks() {
 
 #[test]
 fn tasks_that_are_stopped_as_unhealthy() {
-    for (health, policy, end) in [
+    for (health, policy, end) in effort::rows([
         ("after: 1m", "", "are replaced again"),
         ("until: 20s", "", "are replaced again"),
         ("after: 1m", "condition: on-failure", "in the end are not replaced"),
-    ] {
+    ]) {
         let output = answers("unhealthy", &format!("health: {{ {health}, interval: 2s }}"), policy);
         assert!(output.contains(&format!("web fail their health check, and {end}")), "{output}");
         assert!(output.contains("Broken already: web fails its health check."), "{output}");

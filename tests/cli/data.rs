@@ -110,7 +110,7 @@ fn a_socket_is_no_data_but_a_file_may_be() {
     };
     assert_says(&with("/var/run/app.sock"), &["order: start-first"]);
     assert_says(&with("/var/run/docker.sock"), &["mounts the docker socket"]);
-    for path in ["/srv/app.db", "/etc/pihole", "/var/lib/docker/volumes/dd/_data"] {
+    for path in effort::rows(["/srv/app.db", "/etc/pihole", "/var/lib/docker/volumes/dd/_data"]) {
         assert_says(&with(path), &[&format!("can write to the bind mount {path}")]);
     }
 }

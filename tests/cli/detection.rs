@@ -28,7 +28,7 @@ fn detected_from(node: &str, faults: &[(u64, &str)]) -> Option<u64> {
 
 #[test]
 fn a_later_fault_is_only_blamed_if_the_node_survives_without_it() {
-    for (node, first, later) in [
+    for (node, first, later) in effort::rows([
         ("w1", "cut: [a, all]", (60, "crash: w1")),
         ("w1", "cut: [a, all]", (60, "crash: [w1, w2]")),
         ("w2", "cut: [a, all]", (60, "crash: [w1, w2]")),
@@ -45,7 +45,7 @@ fn a_later_fault_is_only_blamed_if_the_node_survives_without_it() {
         ("w1", "cut: [w1, m1]", (140, "cut: [w1, [m2, m3]]")),
         ("w1", "cut: [w1, [m2, m3]]", (140, "crash: m1")),
         ("w1", "crash: m1", (45, "crash: w1")),
-    ] {
+    ]) {
         let cause = detected_from(node, &[(40, first)]).unwrap_or(later.0);
         assert_eq!(detected_from(node, &[(40, first), later]), Some(cause), "{first}, then {later:?}");
     }

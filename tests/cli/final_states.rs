@@ -83,7 +83,7 @@ fn images_can_differ_on_the_nodes_of_a_plan() {
 #[test]
 fn a_service_without_users_is_down_until_its_program_listens() {
     let slow = "'db:2': { server: { listens_after: 40s } }";
-    for need in ["'db:5432'", "{ to: 'db:5432', else: wait }"] {
+    for need in effort::rows(["'db:5432'", "{ to: 'db:5432', else: wait }"]) {
         let output = plan_of_update(
             "waits",
             "update_config: { parallelism: 0 }",
@@ -145,7 +145,10 @@ fn a_job_names_the_node_on_which_it_fails() {
 
 #[test]
 fn a_plan_waits_for_the_slowest_node_and_for_a_restart_delay_after_a_rollback() {
-    for slow in ["pull: 4m", "server: { listens_after: 4m }, health: { interval: 30s, start_period: 5m }"] {
+    for slow in effort::rows([
+        "pull: 4m",
+        "server: { listens_after: 4m }, health: { interval: 30s, start_period: 5m }",
+    ]) {
         let output =
             plan_of_update("slow-node", "", &format!("'app:2': {{ on: {{ worker-1: {{ {slow} }} }} }}"));
         assert!(output.contains("web 3 of 3 tasks replaced") && !output.contains("never ends"), "{output}");

@@ -2,10 +2,11 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use expect_test::expect;
+use expect_test::{expect, expect_file};
 use serde_json::Value;
 
 use crate::common::{ProgramOutput, folder, run};
+use crate::transcripts::assert_cases;
 
 const HOSTS: &str = "name: a\ncluster: { managers: 1, workers: 2 }\n";
 const SITE: &str = r#"
@@ -114,7 +115,7 @@ fn keep_fails_the_year_of_a_stack_and_changes_nothing_else() {
     let availability = plain["sites"][0]["availability"].as_f64().expect("the site has users");
     assert!(plain["passed"] == true && (0.01..0.99).contains(&availability), "{availability}");
     // `--until` would cut the year short, so the saved scenario gets the earlier end.
-    for (target, passes) in [(availability - 0.005, true), (availability + 0.005, false)] {
+    for (target, passes) in effort::rows([(availability - 0.005, true), (availability + 0.005, false)]) {
         let saved = typed(&folder, &format!("new a.yaml --mtbf 20d --keep {:.2}%", target * 100.0)).stdout;
         let kept = json(&folder_with("keep-saved", &saved.replace("until: 365d", "until: 60d")), "");
         assert_eq!(
@@ -251,8 +252,8 @@ const HARMS: [(&str, &str, &str, &str); 13] = [
 fn lasting_harm_fails_run_and_test_on_request_unless_an_expectation_names_it() {
     let images = "images:\n  web: { server: { ports: [80] } }\n  store: { data: { paths: [/data] } }\n\
                   \x20 crasher: { exit: { after: 2s, code: 1 } }\n  quitter: { exit: { after: 20s, code: 0 } }\n";
-    let mut sentences = String::new();
-    for (kind, timeline, naming, other) in HARMS {
+    assert_cases(expect_file!["../testdata/lasting-harm.txt"], HARMS, |(kind, timeline, naming, other)| {
+        let mut sentences = String::new();
         for (expectation, is_listed) in [(naming, false), (other, true)] {
             let text = format!(
                 "{HOSTS}{images}until: 100s\ntimeline:\n{timeline}\nexpect:\n- {{ {expectation} }}\n"
@@ -278,23 +279,8 @@ fn lasting_harm_fails_run_and_test_on_request_unless_an_expectation_names_it() {
                 sentences += &format!("{kind}: {}\n", texts(listed, "text").join("; "));
             }
         }
-    }
-    expect![[r#"
-        short-of-spec: s ends with 0 of 2 replicas
-        short-of-spec: s ends with 0 of 3 replicas
-        short-of-spec: the global service s ends without any task
-        failing-requests: the last requests of users have failed
-        short-of-spec: s ends with 0 of 1 replicas
-        short-of-spec: s ends with 0 of 1 replicas
-        short-of-spec: s ends with 0 of 1 replicas
-        short-of-spec: the work of s is not done
-        lost-data: s lacks its data
-        two-writers: s lacks its data; a replica of s, which has data, runs twice
-        stuck-update: the update of s is stuck
-        lost-quorum: the managers have no quorum
-        failing-requests: the last requests of users have failed
-    "#]]
-    .assert_eq(&sentences);
+        sentences
+    });
 }
 
 #[test]
@@ -308,7 +294,7 @@ fn harm_that_keeps_coming_back_is_listed_until_it_is_repaired() {
         ("--update-order start-first leaky", "", "--image web", "tasks of s keep failing"),
         ("--mode replicated-job leaky", "", "--image task", "the work of s is not done"),
     ];
-    for (service, traffic, repair, harm) in cases {
+    for (service, traffic, repair, harm) in effort::rows(cases) {
         let repaired = format!("- {{ at: 560s, docker: service update -d {repair} s }}\n");
         for seed in 0..3 {
             let listed = |last: &str| {

@@ -202,7 +202,7 @@ fn every_verdict_names_a_check_that_it_cannot_evaluate() {
     let json = run(&release.0, &format!("{PLAN} --format json").split(' ').collect::<Vec<_>>()).stdout;
     let json: Value = serde_json::from_str(&json).expect("it is JSON");
     assert!(json["based_on"]["assumed"].to_string().contains("health-check"), "{json}");
-    for command in ["run", "audit --details", "survive"] {
+    for command in effort::rows(["run", "audit --details", "survive"]) {
         let words: Vec<&str> = command.split(' ').chain(["new.yml"]).collect();
         let ran = run(&release.0, &words);
         let text = ran.stdout.split_whitespace().collect::<Vec<_>>().join(" ");

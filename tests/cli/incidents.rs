@@ -109,9 +109,10 @@ fn advice_against_late_answers_keeps_its_promise() {
 
 #[test]
 fn placement_is_advised_unless_it_could_move_data() {
-    for (name, flag, service) in
-        [("gathered", "--replicas-max-per-node 1", "web"), ("neighbour", "--reserve-memory 2000m", "batch")]
-    {
+    for (name, flag, service) in effort::rows([
+        ("gathered", "--replicas-max-per-node 1", "web"),
+        ("neighbour", "--reserve-memory 2000m", "batch"),
+    ]) {
         let advice = result("placement", &case(name), &[])["incidents"][0]["advice"].to_string();
         assert!(advice.contains(flag), "{advice}");
         let option = format!("--name {service}");

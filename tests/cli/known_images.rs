@@ -70,7 +70,9 @@ fn a_plan_finds_a_version_that_cannot_read_the_data_unless_the_image_is_overridd
 fn a_plan_has_all_properties_of_images() {
     let stack = "services: { web: { image: app, deploy: { resources: { limits: { memory: 100M } } } } }";
     let folder = with_files("known-properties", &[("stack.yml", stack)]);
-    for (keys, converges) in [("memory: 50M", true), ("memory: 200M", false), ("needs: ['db:5432']", false)] {
+    for (keys, converges) in
+        effort::rows([("memory: 50M", true), ("memory: 200M", false), ("needs: ['db:5432']", false)])
+    {
         fs::write(folder.join("images.yml"), format!("images: {{ app: {{ {keys} }} }}")).expect("written");
         let plan = run(&folder, &["plan", "-c", "stack.yml", "--images", "images.yml", "--format", "json"]);
         assert!(

@@ -83,7 +83,7 @@ fn the_page_has_the_figures_of_the_program() {
         real += &(row + "\n");
     }
     let folder = folder("kubernetes-differences");
-    for (name, change) in known.keys().filter(|(_, change)| *change != "none") {
+    for (name, change) in effort::rows(known.keys().filter(|(_, change)| *change != "none")) {
         let ran = run(
             &folder,
             &["compare", name, change.trim_matches('`'), "--also", "kubernetes", "--seeds", "0..2"],

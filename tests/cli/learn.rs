@@ -69,6 +69,8 @@ fn the_course_is_complete_in_every_language_and_no_letter_is_a_good_guess() {
             (entry.name, Some(entry))
         );
         rights[mission.right] += 1;
+    }
+    for entry in effort::rows(course::entries()) {
         Locale::all().for_each(|locale| assert_eq!(entry.untranslated(locale), [""; 0]));
     }
     assert!(rights.iter().all(|count| (8..=11).contains(count)), "{rights:?}");

@@ -157,7 +157,7 @@ fn lines_amid_a_timeline_meet_its_expectations_and_known_images() {
     let later_script =
         "name: a\ncluster: { managers: 1 }\ntimeline: [ { at: 90s, script: docker node ls } ]\n";
     let known = "name: a\ncluster: { managers: 1 }\nimages: { postgres: { like: postgres } }\n";
-    for (base, second, line) in [
+    for (base, second, line) in effort::rows([
         (json!({ "name": "worker-crash" }), 63, "docker service scale web=2"),
         (json!({ "name": "leader-crash" }), 100, "docker service create --name late nginx"),
         (json!({ "text": later_script }), 5, "docker service create --name early nginx"),
@@ -166,7 +166,7 @@ fn lines_amid_a_timeline_meet_its_expectations_and_known_images() {
             5,
             "docker service create -d --name db -e POSTGRES_PASSWORD=x -e PGDATA=/a postgres:18",
         ),
-    ] {
+    ]) {
         let mut page = Page::of(base);
         page.enter(second, "docker node ls");
         page.assert_equals_saved();

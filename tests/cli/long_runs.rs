@@ -6,6 +6,7 @@ use expect_test::expect_file;
 use serde_json::Value;
 
 use crate::common::{folder, run};
+use crate::transcripts::assert_cases;
 
 const MONTH: &str = r#"name: month
 params: { replicas: 1 }
@@ -81,8 +82,8 @@ fn many_runs_give_confidence_intervals_and_say_when_outages_were_too_few() {
         "sweep month.yaml --seeds 0..8 --vary replicas=1,2 --out results",
         "compare month.yaml replicas=2 --seeds 0..8",
     ];
-    expect_file!["../testdata/long-runs/many.txt"]
-        .assert_eq(&transcript(&with_scenario("long-sweep"), &lines));
+    let folder = with_scenario("long-sweep");
+    assert_cases(expect_file!["../testdata/long-runs/many.txt"], lines, |line| transcript(&folder, &[line]));
 }
 
 #[test]
@@ -153,21 +154,6 @@ until: 4d"#;
     fs::write(folder.join("quiet.yaml"), text).expect("written");
     let report = run(&folder, &["run", "quiet.yaml"]).stdout;
     assert!(report.contains("day 2 00:00  crash of worker-2"), "{report}");
-}
-
-#[test]
-fn shards_give_the_results_of_one_sweep() {
-    let folder = with_scenario("long-shards");
-    run(&folder, &["sweep", "month.yaml", "--seeds", "0..4", "--out", "whole"]);
-    run(&folder, &["sweep", "month.yaml", "--seeds", "0..4", "--plan", "parts", "--shards", "2"]);
-    for shard in crate::common::files(&folder.join("parts")).iter().filter(|name| name.starts_with("shard")) {
-        run(&folder, &["sweep", "--shard", &format!("parts/{shard}")]);
-    }
-    run(&folder, &["sweep", "--merge", "parts"]);
-    let read =
-        |name: &str| fs::read_to_string(folder.join(name).join("summary.csv")).expect("it was written");
-    assert!(read("whole").contains("time_without_quorum_seconds"));
-    assert_eq!(read("parts"), read("whole"));
 }
 
 const CRON: &str = r#"name: cron

@@ -77,6 +77,7 @@ mod terminal;
 mod test;
 mod ties;
 mod traefik;
+mod transcripts;
 mod untested;
 mod unusual_dumps;
 mod verdicts;

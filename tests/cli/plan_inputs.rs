@@ -183,7 +183,7 @@ fn unknown_values_are_the_same_on_both_sides_and_shown_as_the_file_has_them() {
     says(&ran, "${REGISTRY}/web:${TAG} -> ${REGISTRY}/shop:${TAG}");
     says(&ran, "${MEMORY} -> 1g");
     says(&ran, "${PORT}:81");
-    for format in ["text --details", "markdown", "json", "sarif"] {
+    for format in effort::rows(["text --details", "markdown", "json", "sarif"]) {
         let ran = project.plan(&format!("stack.yml --was git:HEAD --format {format}"));
         assert!(ran.code < 2 && !ran.stdout.contains("zq") && !ran.stdout.contains("saltsalt"), "{ran:?}");
     }
@@ -246,7 +246,7 @@ fn a_placeholder_that_may_be_a_part_of_a_secret_is_not_named() {
     let project = Project::new("secret-placeholders", &[("stack.yml", stack)]);
     let project = project.write(&[("stack.yml", &stack.replace("v{{", "w{{"))]);
     says(&project.plan("stack.yml --was git:HEAD"), "assumed unchanged: {{tag}}, and 3 more.");
-    for format in ["text", "markdown", "json", "sarif"] {
+    for format in effort::rows(["text", "markdown", "json", "sarif"]) {
         let output = project.plan(&format!("stack.yml --was git:HEAD --details --format {format}")).stdout;
         assert!(!output.is_empty() && !output.to_lowercase().contains("hunter"), "{output}");
     }
@@ -326,7 +326,7 @@ fn an_invalid_new_file_is_a_finding_and_an_invalid_old_one_a_first_deployment() 
     let constraint =
         "services: {web: {image: web, deploy: {placement: {constraints: [node.role = manager]}}}}";
     let project = Project::new("invalid", &[("good.yml", WEB), ("bad.yml", bad), ("late.yml", constraint)]);
-    for format in ["text", "markdown", "json", "sarif"] {
+    for format in effort::rows(["text", "markdown", "json", "sarif"]) {
         let ran = project.plan(&format!("bad.yml --was good.yml --format {format}"));
         says(&ran, "Docker refuses bad.yml");
         assert!(ran.code == 1 && !ran.stdout.contains("nothing changes"), "{ran:?}");

@@ -167,12 +167,12 @@ fn stated_nodes_keep_their_sizes_and_labels() {
     Change::of("size", top, &format!("{WEB}, deploy: {{resources: {{reservations: {{memory: VERSIONg}}}}}}"))
         .says("PLAN", 1, &["never ends"]);
     Change::of("unknown-key", "x-swarm-sim: {worker: 2}", WEB).says("PLAN", 0, &["worker", "`workers`"]);
-    for (top, error) in [
+    for (top, error) in effort::rows([
         ("workers: [w, w]", "a name of its own"),
         ("memory: much", "expected a size"),
         ("workers: -1", "x-swarm-sim"),
         ("resolve_image: x", "always"),
-    ] {
+    ]) {
         Change::of("mistake", &format!("x-swarm-sim: {{{top}}}"), WEB).says("PLAN", 2, &["new.yml:1", error]);
     }
 }
@@ -426,12 +426,12 @@ fn a_database_that_loses_the_flag_for_its_data_path_loses_its_data() {
 
 #[test]
 fn rabbitmq_finds_its_data_by_the_name_of_its_node() {
-    for (settings, code) in [
+    for (settings, code) in effort::rows([
         ("hostname: mqVERSION", 1),
         ("hostname: mq.dVERSION.example", 0),
         ("environment: {RABBITMQ_NODENAME: rVERSION@localhost}", 1),
         ("hostname: mqVERSION, environment: {RABBITMQ_NODENAME: r@localhost}", 0),
-    ] {
+    ]) {
         let service = format!("image: 'rabbitmq:3.13', {settings}, volumes: ['data:/var/lib/rabbitmq']");
         let text = Change::of("rabbitmq", ONE_NODE, &service).says("PLAN", code, &[]);
         assert_eq!(text.contains("no longer sees the data"), code == 1, "{text}");

@@ -7,6 +7,7 @@ use serde_json::Value;
 
 use crate::common::as_typed::run;
 use crate::common::folder;
+use crate::transcripts::assert_cases;
 
 fn cases() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/testdata/profiles")
@@ -40,13 +41,13 @@ fn edited(test: &str, file: &str, old: &str, new: &str) -> PathBuf {
 #[test]
 fn each_service_has_its_profile() {
     let (path, folder) = (cases().join("services.txt"), folder("profiles"));
-    let mut transcript = String::new();
-    for case in fs::read_to_string(&path).expect("it can be read").split("\n\n") {
+    let all = fs::read_to_string(&path).expect("it can be read");
+    assert_cases(expect_file![path], all.split("\n\n"), |case| {
         let service = case.lines().next().expect("a case has a line");
         let stack =
             format!("services:\n  {service}\n  zz: {{ image: shop/idle:1 }}\nvolumes: {{ files: {{}} }}\n");
         fs::write(folder.join("s.yml"), stack).expect("it can be written");
-        transcript += &format!("\n{service}\n");
+        let mut transcript = format!("\n{service}\n");
         let ran = run(&folder, &["audit", "s.yml", "--managers", "1", "--workers", "0", "--format", "json"]);
         let Ok(audit) = serde_json::from_str::<Value>(&ran.stdout) else {
             transcript.extend(
@@ -56,15 +57,15 @@ fn each_service_has_its_profile() {
                     .take(1)
                     .map(|line| format!("> {line}\n")),
             );
-            continue;
+            return transcript;
         };
         for (key, part) in audit["profiles"][0].as_object().into_iter().flatten() {
             if let (Some(value), Some(evidence)) = (part["value"].as_str(), part["evidence"].as_str()) {
                 transcript += &format!("> {key}: {value}, as {evidence}\n");
             }
         }
-    }
-    expect_file![path].assert_eq(transcript.trim_start());
+        transcript
+    });
 }
 
 #[test]
@@ -83,9 +84,8 @@ fn audits_warn_of_what_no_single_fault_shows() {
         "one-attempt",
         "host-ports",
     ];
-    let printed: String =
-        files.iter().map(|file| transcript(&cases(), &format!("audit {file}.yml"))).collect();
-    expect_file![cases().join("audits.txt")].assert_eq(&printed);
+    let audit = |file| transcript(&cases(), &format!("audit {file}.yml"));
+    assert_cases(expect_file![cases().join("audits.txt")], files, audit);
 }
 
 #[test]
@@ -98,8 +98,7 @@ fn plans_and_years_tell_the_same() {
         "run host-with-port.yml --mtbf 30d --until 1d --brief --no-advice",
         "run host-not-ascii.yml --mtbf 30d --until 1d --brief --no-advice",
     ];
-    let printed: String = lines.iter().map(|line| transcript(&cases(), line)).collect();
-    expect_file![cases().join("plans-and-years.txt")].assert_eq(&printed);
+    assert_cases(expect_file![cases().join("plans-and-years.txt")], lines, |line| transcript(&cases(), line));
 }
 
 #[test]

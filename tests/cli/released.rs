@@ -13,6 +13,11 @@ use crate::common::{files, folder, run};
 /// The releases after the first, oldest first.
 const PINNED: [&str; 4] = ["f7024f69", "73a179de", "47748424", "1e8027a3"];
 
+/// The releases whose costly checks run. Pinning a release needs the results of all earlier ones.
+fn checked_releases() -> Vec<&'static str> {
+    if std::env::var_os("PIN_RELEASE").is_some() { PINNED.to_vec() } else { effort::rows(PINNED).collect() }
+}
+
 fn compat() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/compat")
 }
@@ -53,7 +58,7 @@ fn the_first_library_passes_with_its_pinned_hashes_except_for_the_listed_correct
 
 #[test]
 fn later_libraries_pass_with_their_pinned_hashes_and_keep_their_names() {
-    for release in PINNED {
+    for release in checked_releases() {
         let folder = stored(release, "library");
         let library = folder.join("library");
         let hashes = fs::read_to_string(library.join("hashes.txt")).expect("the hashes are pinned");
@@ -102,7 +107,7 @@ fn check_library(release: &str, folder: &Path) {
 
 #[test]
 fn stamped_sweeps_are_resumed_and_merged() {
-    for release in PINNED {
+    for release in checked_releases() {
         let folder = stored(release, "sweep");
         let read = |file: &str| fs::read_to_string(folder.join(file)).expect("it is there");
         let sweep = |words: &str| {

@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use crate::common::folder;
 use crate::common::with_advice::run;
+use crate::transcripts::assert_cases;
 
 /// The name and the text of each scenario.
 fn cases() -> Vec<(String, String)> {
@@ -32,9 +33,8 @@ fn json(test: &str, scenario: &str) -> Value {
 
 #[test]
 fn each_obstacle_gets_its_repair() {
-    let mut transcript = String::new();
-    for (name, scenario) in cases() {
-        transcript += &format!("{name}\n");
+    assert_cases(expect_file!["../testdata/repairs/advice.txt"], cases(), |(name, scenario)| {
+        let mut transcript = format!("{name}\n");
         let is_shown = |line: &&str| {
             ["Data: ", "Obstacle: ", "Repair: ", "Warning: "]
                 .iter()
@@ -43,8 +43,8 @@ fn each_obstacle_gets_its_repair() {
         for line in output("each", &scenario, &[]).lines().filter(is_shown) {
             transcript += &format!("  {}\n", line.trim());
         }
-    }
-    expect_file!["../testdata/repairs/advice.txt"].assert_eq(&transcript);
+        transcript
+    });
 }
 
 #[test]
@@ -66,13 +66,13 @@ fn seconds_of(obstacle: &str, result: &Value) -> u64 {
 
 #[test]
 fn the_advised_flags_shorten_or_remove_the_interval() {
-    for (name, image, obstacle, effect, seconds_max) in [
+    for (name, image, obstacle, effect, seconds_max) in effort::rows([
         ("restart-delay", " app", "restart-delay", "softens", 5),
         ("on-failure", " nginx", "restarts-given-up", "removes", 0),
         ("memory-limit", " app\"", "out-of-memory", "removes", 0),
         ("per-node", " app", "no-suitable-node", "removes", 0),
         ("slow-start", " slow\"", "unhealthy", "removes", 0),
-    ] {
+    ]) {
         let before = json("flags", &case(name));
         let repair = &before["incidents"][0]["repairs"][0];
         assert_eq!(repair["effect"], effect, "{name}");

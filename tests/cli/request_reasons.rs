@@ -8,6 +8,7 @@ use serde_json::Value;
 use sim_core::internal::requests::RequestReasonKind;
 
 use crate::common::{folder, run, with_advice};
+use crate::transcripts::assert_cases;
 
 /// The scenarios with their names.
 fn scenarios() -> Vec<(&'static str, &'static str)> {
@@ -39,8 +40,7 @@ fn each_kind_has_a_scenario_and_is_documented() {
 #[test]
 fn requests_have_the_reason_of_the_hop_that_decided_them() {
     let folder = folder("request-reasons");
-    let mut transcript = String::new();
-    for (name, text) in scenarios() {
+    assert_cases(expect_file!["../testdata/request-reasons.txt"], scenarios(), |(name, text)| {
         fs::write(folder.join("case.yaml"), text).expect("the file can be written");
         let ran = run(&folder, &["run", "case.yaml", "--check", "--format", "json"]);
         assert_eq!(ran.code, 0, "{name}: {}", ran.stderr);
@@ -54,14 +54,14 @@ fn requests_have_the_reason_of_the_hop_that_decided_them() {
             let sum: u64 = own.filter_map(|reason| reason["count"].as_u64()).sum();
             assert_eq!(users["total"][outcome], sum, "{name}");
         }
-        writeln!(transcript, "{name}").expect("a string takes text");
+        let mut transcript = format!("{name}\n");
         for reason in reasons {
             let keys = ["count", "outcome", "kind", "service", "nodes", "peers", "tasks", "details"];
             let line = keys.map(|key| reason[key].to_string().replace('"', "")).join(" ");
             writeln!(transcript, "  {line}").expect("a string takes text");
         }
-    }
-    expect_file!["../testdata/request-reasons.txt"].assert_eq(&transcript);
+        transcript
+    });
 }
 
 #[test]

@@ -7,6 +7,7 @@ use serde_json::Value;
 
 use crate::common::as_typed::run;
 use crate::common::folder;
+use crate::transcripts::assert_cases;
 
 fn stacks() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/testdata/stacks-and-sites")
@@ -28,29 +29,28 @@ fn the_model_of_each_stack_is_printed() {
     let (path, folder) = (stacks().join("models.txt"), folder("site-models"));
     fs::write(folder.join("nginx.conf"), "server { location / { proxy_pass http://api:8000; } }")
         .expect("it can be written");
-    let mut transcript = String::new();
-    for case in fs::read_to_string(&path).expect("it can be read").split("\n\n") {
+    let all = fs::read_to_string(&path).expect("it can be read");
+    assert_cases(expect_file![path], all.split("\n\n"), |case| {
         let stack: String =
             case.lines().filter(|line| !line.starts_with('>')).map(|line| format!("{line}\n")).collect();
         fs::write(folder.join("stack.yml"), &stack).expect("it can be written");
         let printed = output(&folder, "run -c stack.yml s --mtbf 30d --until 20m --no-advice");
         let section = printed.split_once("\nSites\n").map_or(printed.as_str(), |(_, rest)| rest);
-        transcript += &format!("\n{stack}");
+        let mut transcript = format!("\n{stack}");
         transcript.extend(
             section.lines().take_while(|line| !line.is_empty()).map(|line| format!("> {}\n", line.trim())),
         );
-    }
-    expect_file![path].assert_eq(transcript.trim_start());
+        transcript
+    });
 }
 
 #[test]
 fn designs_are_ranked_as_their_users_would_rank_them() {
-    let mut transcript = String::new();
-    for file in ["mesh", "site-pinned", "routed", "site", "hostport", "front-none"] {
+    let files = ["mesh", "site-pinned", "routed", "site", "hostport", "front-none"];
+    assert_cases(expect_file![stacks().join("availability.txt")], files, |file| {
         let text = output(&stacks(), &format!("run -c {file}.yml shop --mtbf 10d --mttr 1h --until 30d"));
-        transcript += &format!("{file}\n{}\n", text.split("\n\n").nth(2).expect("it has a figure"));
-    }
-    expect_file![stacks().join("availability.txt")].assert_eq(&transcript);
+        format!("{file}\n{}\n", text.split("\n\n").nth(2).expect("it has a figure"))
+    });
 }
 
 #[test]

@@ -201,7 +201,7 @@ fn a_stack_is_named_by_the_command_line_then_by_its_file() {
 #[test]
 fn a_service_is_accepted_under_the_name_that_any_command_prints() {
     let home = Home::with("services", &[("site.yml", SITE), ("old.yml", &SITE.replace("web:1", "web:0"))]);
-    for name in ["web", "site_web", "home_web"] {
+    for name in effort::rows(["web", "site_web", "home_web"]) {
         home.says(&format!("why site.yml {name}.1 --no-tie-check"), "home_web.1");
         home.says(&format!("run site.yml --explain {name}.1 --no-tie-check"), "Placement of home_web.1");
         let plan =

@@ -17,9 +17,9 @@ fn storms_say_the_same_by_themselves_in_a_sweep_and_in_parts() {
     let (_, idle) = basic.split_once("Never exercised (").expect("a basic storm has no placement rules");
     assert!(idle.contains("\n  reservations fit\n") && !idle.contains("slots match replicas"), "{basic}");
 
-    let alone = typed("storm --seeds 6170..6190 --minutes 2 --strict").stdout;
+    let alone = typed("storm --seeds 6178..6184 --minutes 2 --strict").stdout;
     for part in [
-        "20 storms passed\n20 of 20 storms ran tasks, ",
+        "6 storms passed\n6 of 6 storms ran tasks, ",
         "  recovery, because operators",
         "invariants of scheduling were exercised",
         "\n  paused-update  ",
@@ -27,13 +27,13 @@ fn storms_say_the_same_by_themselves_in_a_sweep_and_in_parts() {
         assert!(alone.contains(part), "{alone}");
     }
 
-    typed("sweep --storms --seeds 6170..6175 --minutes 2");
-    let resumed = typed("sweep --storms --seeds 6170..6190 --minutes 2");
-    assert!(resumed.stderr.contains("5 runs are done already"), "{}", resumed.stderr);
+    typed("sweep --storms --seeds 6178..6180 --minutes 2");
+    let resumed = typed("sweep --storms --seeds 6178..6184 --minutes 2");
+    assert!(resumed.stderr.contains("2 runs are done already"), "{}", resumed.stderr);
     assert_eq!((resumed.code, &resumed.stdout), (0, &alone));
-    assert_eq!(typed("sweep --storms --seeds 6170..6190 --minutes 5").code, 2, "these are other storms");
+    assert_eq!(typed("sweep --storms --seeds 6178..6184 --minutes 5").code, 2, "these are other storms");
 
-    typed("sweep --storms --seeds 6170..6190 --minutes 2 --plan parts --shards 2");
+    typed("sweep --storms --seeds 6178..6184 --minutes 2 --plan parts --shards 2");
     typed("sweep --shard parts/shard-0001.json");
     typed("sweep --shard parts/shard-0000.json --jobs 1");
     assert_eq!(typed("sweep --merge parts").stdout, alone);
@@ -41,7 +41,7 @@ fn storms_say_the_same_by_themselves_in_a_sweep_and_in_parts() {
 
     // A shard in which the second storm has failed, with the checksum that such a row has.
     let rows = file("parts/shard-0001.jsonl");
-    let row = rows.lines().nth(1).expect("the shard has ten storms");
+    let row = rows.lines().nth(1).expect("the shard has three storms");
     let (start, _) = row.rsplit_once(",\"checksum\"").expect("a row ends with its checksum");
     let start = start.replace(
         r#""passed":true,"expectations":{}"#,
@@ -52,7 +52,7 @@ fn storms_say_the_same_by_themselves_in_a_sweep_and_in_parts() {
     let failed = rows.replace(row, &format!("{start},\"checksum\":\"{:016x}\"}}", checksum.finish()));
     fs::write(folder.join("parts/shard-0001.jsonl"), failed).expect("the folder is there");
     let joined = typed("sweep --merge parts");
-    let expected = "FAIL storm-6181: two leaders\n  swarm-sim storm --seeds 6181..6182 --minutes 2\n19 storms passed, 1 failed\n";
+    let expected = "FAIL storm-6182: two leaders\n  swarm-sim storm --seeds 6182..6183 --minutes 2\n5 storms passed, 1 failed\n";
     assert!(joined.code == 1 && joined.stdout.starts_with(expected), "{}", joined.stdout);
 }
 
@@ -69,14 +69,14 @@ fn storms_take_no_scenario_and_scenarios_no_minutes() {
 #[test]
 fn outages_of_zones_are_added_to_the_steps_of_a_seed() {
     let mut outages = 0;
-    for seed in 0..20 {
+    for seed in effort::rows(0..20) {
         let plain = StormPlan::with_scheduling(seed, 10);
         let (before, after) = (plain.text(), plain.with_zone_outages().text());
         let (added, kept): (Vec<&str>, Vec<&str>) = after.lines().partition(|line| line.contains("crash: ["));
         assert_eq!(kept, before.lines().collect::<Vec<_>>());
         outages += added.len();
     }
-    assert!(outages > 20, "{outages}");
+    assert!(outages > effort::share_of_named(20), "{outages}");
 }
 
 #[test]

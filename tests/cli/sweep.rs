@@ -345,11 +345,11 @@ fn a_stack_needs_room_for_what_a_lost_host_ran() {
 fn a_stack_file_needs_no_flag() {
     let folder = folder("stack-without-flag");
     fs::write(folder.join("web.yml"), "services: { web: { image: app } }\n").expect("the folder is there");
-    for arguments in [
+    for arguments in effort::rows([
         &["survive", "web.yml", "--seeds", "0..1", "--orders", "2"][..],
         &["compare", "web.yml", "web.yml", "--seeds", "0..6"],
         &["sweep", "web.yml", "--seeds", "0..2", "--force"],
-    ] {
+    ]) {
         let (plain, flagged) = (run(&folder, arguments), run(&folder, &[arguments, &["--stack"]].concat()));
         assert!(!plain.stdout.is_empty(), "{arguments:?}: {}", plain.stderr);
         assert_eq!(plain.stdout, flagged.stdout);

@@ -208,6 +208,7 @@ fn the_library_holds_with_seeded_ties_unless_a_scenario_is_about_a_tie() {
     };
     let (exceptions, others): (Vec<&str>, Vec<&str>) = library::short_runs().partition(is_about_a_tie);
     assert_eq!(exceptions, ["stale-backends", "udp-sticks", "update-stalls"]);
+    let others: Vec<&str> = effort::named(others).collect();
     let ran = run(
         &folder("ties-library"),
         &[&["test", "--ties", "seeded", "--seeds", &seeds], &others[..]].concat(),

@@ -2,11 +2,12 @@
 use std::fs;
 use std::path::PathBuf;
 
-use expect_test::expect;
+use expect_test::expect_file;
 use serde_json::Value;
 
 use crate::common::with_advice::run;
 use crate::common::{ProgramOutput, folder};
+use crate::transcripts::assert_cases;
 
 const STACK: &str = "services:
   proxy:
@@ -128,7 +129,7 @@ fn other_providers_give_no_status() {
         ("--providers.docker, --providers.swarm", ON_CONTAINERS),
         ("--providers.file.directory=/routes, --providers.swarm", ("a.test", "b.test")),
     ];
-    for (flags, change) in cases {
+    for (flags, change) in effort::rows(cases) {
         let folder = saved("containers", &stack(&[("--providers.swarm", flags), change], &[]));
         fs::write(folder.join("s.yaml"), scenario).expect("written");
         let report = words(&run(&folder, &["run", "s.yaml"]));
@@ -138,10 +139,10 @@ fn other_providers_give_no_status() {
 
 #[test]
 fn a_value_in_the_name_of_a_label_is_hidden() {
-    for label in [
+    for label in effort::rows([
         "traefik.http.routers.b.rule: Header(`Key`,`SECRET`)",
         "traefic.http.middlewares.m.basicauth.users:a:secret",
-    ] {
+    ]) {
         let folder = saved("value-in-name", &format!("{STACK}        - '{label}'\n"));
         for format in ["text", "json", "markdown", "sarif"] {
             let output = run(&folder, &["plan", "-c", "stack.yml", "--details", "--format", format]).stdout;
@@ -160,7 +161,8 @@ fn broken_labels_and_a_missing_socket_are_told() {
     check("own-provider", &with("c@swarm"), 0, ALL_OK);
     check("docker-provider", &with("c@docker"), 1, "\"c@docker\" does not exist");
     check("file-provider", &with("c@file"), 1, "\"c@file\" does not exist");
-    for label in ["routers.w.entrypoint=web", "router.w.tls=true", "middlewares.c.compres=true"] {
+    for label in effort::rows(["routers.w.entrypoint=web", "router.w.tls=true", "middlewares.c.compres=true"])
+    {
         check("field", &stack(&[], &[label]), 1, "field not found in the label");
     }
     check(
@@ -321,29 +323,5 @@ fn labels_of_containers_get_the_same_rules() {
     ];
     let case =
         |(name, changes): (&str, &[(&str, &str)])| format!("{name}\n{}", findings_for_containers(changes));
-    expect![[r#"
-        a new image
-        no port
-        a middleware of this provider
-        both providers
-        two hosts in Traefik 3
-          problem in line 12: Traefik cannot use "Host(`shop.example`, `www.shop.example`)" of web. Traefik 3 takes one argument: write Host(`a`) || Host(`b`).
-        two hosts in Traefik 2
-          warning in line 5: proxy no longer has rules in the syntax of Traefik 3, which services of other stacks may need. A plan with a dump checks their labels.
-          warning in line 4: proxy goes back from traefik:v3.3 to the older traefik:v2.11. Unless this undoes a release, it is a typo or a stale branch.
-        not enabled
-          problem in line 11: Traefik skips web, which lacks the label traefik.enable=true. Add traefik.enable=true to labels.
-        an unknown entry point
-          problem in line 12: Traefik drops a router of web: "https" does not exist. Its entry points are web: use one of them.
-        another network
-          problem in line 13: Traefik cannot reach web, which is only on back. Add default to services.web.networks.
-        the wrong port
-          problem in line 13: The labels send requests to port 8000 of web, but its image listens on 80. Requests for shop.example get 502 unless it listens on 8000. Otherwise write 80 in traefik.http.services.web.loadbalancer.server.port.
-        no socket
-          problem in line 7: proxy has no mount for /var/run/docker.sock and no other endpoint, so it gets no routes. Add /var/run/docker.sock:/var/run/docker.sock:ro to services.proxy.volumes.
-          warning in line 7: proxy no longer gets the mount at /var/run/docker.sock. The image and the command of proxy stay the same, so its program may still look there.
-        two nodes
-          warning in line 5: proxy reads the labels of containers only on its own node, and web can run on another one. Requests then get 404. Keep them on one node with a constraint, or move the labels to deploy.labels and add --providers.swarm.
-        two nodes, both on the manager
-    "#]].assert_eq(&cases.map(case).concat());
+    assert_cases(expect_file!["../testdata/traefik-containers.txt"], cases, case);
 }

@@ -62,7 +62,7 @@ fn accepted(folder: &Path, arguments: &[&str]) -> String {
 
 #[test]
 fn a_swarm_without_an_ingress_network_refuses_published_ports() {
-    for dump in [dump_with(&[]), dump_with(&[network("ingress", "10.0.0.0/24", false)])] {
+    for dump in effort::rows([dump_with(&[]), dump_with(&[network("ingress", "10.0.0.0/24", false)])]) {
         let folder = folder_with("no-ingress", &dump);
         for command in COMMANDS {
             assert!(accepted(&folder, command).contains("has no ingress network"), "{command:?}");

@@ -209,7 +209,7 @@ fn each_printed_name_of_a_task_is_a_question() {
     let (newest, first) = (heading("web.2"), heading("web.2#1"));
     let (name, id) = newest.split_once(", task ").expect("the heading has the id");
     assert_eq!((name, &first[..7]), ("web.2#3", "web.2#1"));
-    for question in [name, "the new web.2", &format!("web.2.{id}")] {
+    for question in effort::rows([name, "the new web.2", &format!("web.2.{id}")]) {
         assert_eq!(heading(question), newest, "{question}");
     }
     assert_eq!(heading("the old web.2"), heading("web.2#2"));

@@ -213,10 +213,10 @@ fn a_kill_for_memory_is_told_from_other_exits_with_its_code() {
     fs::write(folder.join("images.yml"), images).expect("written");
     let audit = audited(&folder, &["s.yml", "--workers", "0", "--images", "images.yml"]);
     let plan = run(&folder, &["plan", "-c", "s.yml", "--images", "images.yml", "--format", "json"]).stdout;
-    for (service, why) in [
+    for (service, why) in effort::rows([
         ("s_web", "The kernel kills a task at its memory limit of 200m."),
         ("s_big", "The kernel kills a task when its node runs out of its 8g of memory (assumed)."),
-    ] {
+    ]) {
         assert_has(&risk(&audit, "tasks-fail", service)["cause"], why);
         assert!(plan.contains(why), "{plan}");
     }
@@ -252,7 +252,8 @@ fn another_broken_route_does_not_hide_an_undefined_middleware() {
     let stack =
         with_routers(&["auth.middlewares=login,zip", "b.rule=Host(`b.example`)", "b.entrypoints=nope"]);
     let without_port = stack.replace("server.port=8000", "passhostheader=true");
-    for (name, stack, other) in [("entry", stack, "nope"), ("port", without_port, "no label names its port")]
+    for (name, stack, other) in
+        effort::rows([("entry", stack, "nope"), ("port", without_port, "no label names its port")])
     {
         let folder = with_file(&format!("middleware-{name}"), "s.yml", &stack);
         for line in

@@ -26,12 +26,12 @@ fn a_service_whose_tasks_keep_exiting_is_not_judged_as_if_it_lasted() {
     fs::write(folder.join("images.yml"), images).expect("written");
     let audit = audited(&folder, &["s.yml", "--workers", "0", "--images", "images.yml"]);
     assert_eq!(audit["based_on"]["services"], json!(["s_ok"]));
-    for (service, text) in [
+    for (service, text) in effort::rows([
         ("s_slow", "Broken already: slow is in a crash loop."),
         ("s_sick", "Broken already: sick is in a crash loop."),
         ("s_tired", "Broken already: tired has no task."),
         ("s_site", "Broken already: site keeps exiting."),
-    ] {
+    ]) {
         assert_eq!(risk(&audit, "tasks-fail", service)["text"], text);
     }
     assert_has(&audit["based_on"]["caveats"][0], "tasks exit with code 0 and are restarted: tick and tock.");

@@ -74,7 +74,7 @@ fn doctor_and_the_record_agree_in_each_mode() {
             ),
         ]);
     }
-    for (mode, arguments, event, expected) in cases {
+    for (mode, arguments, event, expected) in effort::rows(cases) {
         let text = format!(
             "name: a\ncluster: {{ managers: [m1], workers: [w1] }}\n\
              images: {{ gone: {{ missing: true }}, crash: {{ exit: {{ code: 3, after: 2s }} }}, app: {{ exit: {{ code: 0, after: 9h }} }} }}\n\

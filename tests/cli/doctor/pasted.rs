@@ -25,7 +25,7 @@ fn is_read([input, expected]: [&Path; 2]) {
     assert_eq!(run(&folder, &["doctor", "--details", "saved.txt"]).stdout, answer);
     fs::write(folder.join("lone-cr.txt"), text.lines().collect::<Vec<_>>().join("\r")).expect("written");
     assert_eq!(run(&folder, &["doctor", "--details", "lone-cr.txt"]).stdout, answer);
-    for command in [&["run"][..], &["audit"], &["import"], &["plan", "-c"]] {
+    for command in effort::rows([&["run"][..], &["audit"], &["import"], &["plan", "-c"]]) {
         let refused = run(here, &[command, &[file]].concat());
         assert!(
             refused.code == 2 && refused.stderr.contains("swarm-sim doctor"),

@@ -63,13 +63,13 @@ fn the_number_of_requests_does_not_depend_on_the_tasks_and_the_docs_list_them() 
 #[test]
 fn doctor_diagnoses_what_it_could_read_and_names_the_rest() {
     let stub = engine("dial-refused", &[service("web"), pending()]);
-    for (path, named, makes_dump) in [
+    for (path, named, makes_dump) in effort::rows([
         ("/secrets", "The secrets could not be read: HTTP status 403", true),
         ("/configs", "The configs could not be read", true),
         ("/nodes", "The nodes could not be read", false),
         ("/networks*", "The networks could not be read", false),
         ("/info", "`docker info` could not be read", false),
-    ] {
+    ]) {
         answer(&stub, path, "send 403 SECRET");
         let ran = stub.run("doctor");
         assert_eq!(ran.code, 1, "{path}: {}{}", ran.stdout, ran.stderr);
@@ -123,12 +123,12 @@ fn the_registry_decides_why_an_image_is_missing() {
     let (kind, mut rejected) = task(1);
     rejected["Status"] = json!({ "State": "rejected", "Err": "No such image: app:1" });
     let stub = engine("dial-registry", &[service("web"), (kind, rejected)]);
-    for (status, message, expected) in [
+    for (status, message, expected) in effort::rows([
         (404, "manifest unknown: SECRET", "The registry does not have it"),
         (500, "Get https://r/v2/: dial tcp: connection refused", "does not answer"),
         (401, "no basic auth credentials", "the registry wants a login"),
         (200, "", "Ruled out, because the registry shows the image"),
-    ] {
+    ]) {
         answer(
             &stub,
             "/distribution/app:1/json",

@@ -81,7 +81,7 @@ fn a_part_that_cannot_be_read_is_a_problem_with_the_words_of_the_engine() {
     let stub = engine("proxy-message", &healthy);
     assert_ends(&stub, "doctor", 0, "no problem found");
     let refusal = r#"send 503 '{"message": "the store is busy"}'"#;
-    for path in ["*", "/info", "/services", "/services/*", "/tasks", "/nodes", "/networks*"] {
+    for path in effort::rows(["*", "/info", "/services", "/services/*", "/tasks", "/nodes", "/networks*"]) {
         answer(&stub, path, refusal);
         assert_ends(&stub, "doctor", 1, "HTTP status 503: the store is busy");
         assert_ends(&stub, "dump", 2, "HTTP status 503: the store is busy");

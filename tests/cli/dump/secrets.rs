@@ -186,7 +186,7 @@ fn no_output_and_no_error_has_a_planted_secret() {
     );
     let stub = &stub;
     std::thread::scope(|scope| {
-        for (line, sign) in &lines {
+        for (line, sign) in effort::rows(&lines) {
             scope.spawn(move || {
                 let ran = stub.run(line);
                 let text = ran.stdout + &ran.stderr;

@@ -59,7 +59,7 @@ fn a_goal_can_free_each_aspect_and_its_other_right_solutions_count() {
 #[test]
 fn a_timer_that_outlasts_one_fault_fails_the_checks_themselves() {
     let folder = folder("learn-timers");
-    for name in ["a-partition", "data-stays-behind"] {
+    for name in effort::rows(["a-partition", "data-stays-behind"]) {
         let mission = learn(&folder, &[name, "--print"], "").stdout;
         let freed = mission.replace("\ngoal:\n", "\ngoal:\n  free: [ swarm-settings ]\n");
         fs::write(folder.join("freed.yaml"), freed).expect("it can be written");

@@ -126,12 +126,12 @@ fn each_side_is_rendered_from_its_own_files() {
     says(&project.write(&[("anchors.yml", "x-i: &image web:2\n")]).shell(line), UPDATE);
     assert_eq!(project.shell("ls tmp; git status --short").stdout, " M anchors.yml\n");
     says(&project.shell("stack A >a; stack B >b; plan -c b --was a --render 'tr AB 12 <$1'"), UPDATE);
-    for (command, words) in [
+    for (command, words) in effort::rows([
         ("'echo hunter2 >&2; exit 3'", "--render fails for HEAD:app/s.yml: exit status: 3"),
         ("true", "it prints nothing"),
         ("yes", "16 MiB"),
         ("cat --fix", "--fix"),
-    ] {
+    ]) {
         let ran = project.shell(&format!("plan --was git:HEAD app/s.yml --render {command}"));
         says(&ran, words);
         assert!(ran.code == 2 && !ran.stderr.contains("hunter2"), "{ran:?}");

@@ -6,10 +6,10 @@ use super::{Change, DATABASE, ONE_NODE, WEB};
 
 #[test]
 fn fix_keeps_what_the_author_has_written() {
-    for more in [
+    for more in effort::rows([
         "deploy: {update_config: {order: stop-first}}",
         "volumes: ['data:/up'], deploy: {update_config: {order: start-first}}",
-    ] {
+    ]) {
         let change = Change::of("authored", ONE_NODE, &format!("{WEB}, {more}"));
         let before = change.read("new.yml");
         change.says("PLAN --fix", 0, &["Not written to new.yml", "a value that you have written"]);

@@ -80,7 +80,7 @@ fn a_preexisting_problem_that_decides_the_exit_code_is_printed() {
     change.says(PLAN, 1, &["The exit code is 1", "PROBLEM app does not answer", "[new.yml:3]"]);
     let comment = change.says(&format!("{PLAN} --format markdown"), 1, &["The exit code is 1"]);
     assert!(comment.split("<details").next().unwrap().contains("does not answer"), "{comment}");
-    for format in ["json", "sarif"] {
+    for format in effort::rows(["json", "sarif"]) {
         change.says(
             &format!("{PLAN} --format {format}"),
             1,

@@ -7,7 +7,7 @@ use std::fs;
 
 use serde_json::Value;
 
-use super::{PINNED, compat, corrected, releases_up_to};
+use super::{PINNED, checked_releases, compat, corrected, releases_up_to};
 
 pub(super) type Items = BTreeSet<String>;
 
@@ -55,7 +55,7 @@ pub(super) fn check_commands(file: &str, mut items_of: impl FnMut(&str, &str) ->
     let mut results = HashMap::new();
     let mut pins = Pins::default();
     let mut earlier_calls = Vec::new();
-    for release in PINNED {
+    for release in checked_releases() {
         let calls = pins.check(release, file, &earlier_calls, |text| {
             let call = Call::command(release, text);
             let items = results.entry(call.clone()).or_insert_with(|| items_of(release, text));

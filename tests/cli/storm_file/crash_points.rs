@@ -266,7 +266,7 @@ fn a_fork_with_any_steps_has_the_outcome_of_its_file() {
     let shop = library::text("shop").expect("the library has it");
     let texts =
         [(BAD_RELEASE, Properties::OfFile), (shop, Properties::OfFile), (ROUTED, Properties::Survival)];
-    for (text, properties) in texts {
+    for (text, properties) in effort::rows(texts) {
         let mut base = base(text, properties);
         base.bounds.faults.push(FaultKind::SlowLink);
         let mut forked = 0;

@@ -46,7 +46,7 @@ fn answer(folder: &Path, line: &str) -> Value {
 #[test]
 fn compare_ranks_designs_by_their_sites() {
     let folder = shop("compare", &example("mesh.yml").replace("replicas: 3", "replicas: 1"));
-    for (worse, better) in [("s.yml", "mesh.yml"), ("site.yml", "site-pinned.yml")] {
+    for (worse, better) in effort::rows([("s.yml", "mesh.yml"), ("site.yml", "site-pinned.yml")]) {
         // With about one seed in fifteen, an election makes even the pinned database run twice, and no design is good.
         let ran = output(&folder, &format!("compare {worse} {better} {MONTH} --workers 1 --seeds 5..11"));
         let text = ran.stdout + &ran.stderr;
@@ -83,6 +83,9 @@ services:
     output(&folder, &format!("{sweep} --seeds 0..2 --plan shards --shards 1"));
     output(&folder, "sweep --shard shards/shard-0000.json");
     assert_eq!(output(&folder, "sweep --merge shards").stdout, resumed.stdout);
+    let summary = |of: &str| fs::read_to_string(folder.join(of).join("summary.csv")).expect("it was written");
+    assert!(summary("runs").contains("time_without_quorum_seconds"));
+    assert_eq!(summary("shards"), summary("runs"));
 
     let command =
         resumed.stdout.lines().find_map(|line| line.strip_prefix("  swarm-sim ")).expect("a command");

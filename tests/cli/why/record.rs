@@ -24,7 +24,9 @@ fn section(line: &str, heading: &str) -> String {
 
 #[test]
 fn a_service_has_the_findings_of_the_run_with_their_fixes() {
-    for (file, service) in [("no-health-check", "app"), ("on-failure", "web"), ("stuck-update", "api")] {
+    for (file, service) in
+        effort::rows([("no-health-check", "app"), ("on-failure", "web"), ("stuck-update", "api")])
+    {
         let told =
             section(&format!("why {file}.yaml {service}"), "Problems and warnings so far").replace('\n', " ");
         let finding = &json(&format!("run {file}.yaml"))["answer"]["findings"][0];

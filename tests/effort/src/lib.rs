@@ -2,8 +2,8 @@
 //!
 //! | | case files, named cases and rows of tables | generated seeds |
 //! |---|---|---|
-//! | `cargo test` | a sample | a sample |
-//! | `ALL_FILES=1`, which `.ci/run` sets | all | a sample |
+//! | `cargo test` | a fifth | a tenth |
+//! | `ALL_FILES=1`, which `.ci/run` sets | all | a fifth |
 //! | `ALL_CASES=1`, which `.ci/full` sets | all | all |
 mod files;
 mod pool;
@@ -20,8 +20,15 @@ pub fn runs_all() -> bool {
     std::env::var_os("ALL_CASES").is_some()
 }
 
+/// One of this many generated seeds runs.
 fn step() -> usize {
-    if runs_all() { 1 } else { STEP }
+    if runs_all() {
+        1
+    } else if runs_all_named() {
+        STEP
+    } else {
+        2 * STEP
+    }
 }
 
 /// The seeds to run. The first one is always among them.

@@ -19,7 +19,9 @@ version: '3.9'"
 
 #[test]
 fn only_mounts_that_hold_data_prevent_a_second_task() {
-    for (mount, name) in [("'/srv/db:/data'", "the bind mount /srv/db"), ("/data", "the volume at /data")] {
+    for (mount, name) in
+        effort::rows([("'/srv/db:/data'", "the bind mount /srv/db"), ("/data", "the volume at /data")])
+    {
         let (settings, plan) = advised(mount, "");
         assert_eq!(settings, [""; 0], "{mount}");
         assert!(

@@ -86,7 +86,7 @@ fn new_options_of_a_volume_are_one_finding_without_their_password() {
 #[test]
 fn tasks_that_share_a_place_are_found_for_any_image() {
     let start_first = format!("{PINNED}, update_config: {{order: start-first}}");
-    for mount in ["'data:/d'", "'/srv/app.db:/app.db'", "'nfs:/d'"] {
+    for mount in effort::rows(["'data:/d'", "'/srv/app.db:/app.db'", "'nfs:/d'"]) {
         assert_only(
             &updated("own:1.0", "own:1.1", mount, &start_first),
             "warning two-on-one-volume: In an update",
@@ -104,9 +104,11 @@ fn tasks_that_share_a_place_are_found_for_any_image() {
 
 #[test]
 fn a_major_version_up_and_any_version_down_are_not_taken_for_safe() {
-    for (old, new) in
-        [("own:1.9", "own:2.0"), ("own:1.9.2", "own:1.9.1"), ("vectors:pg14-v1", "vectors:pg16-v1")]
-    {
+    for (old, new) in effort::rows([
+        ("own:1.9", "own:2.0"),
+        ("own:1.9.2", "own:1.9.1"),
+        ("vectors:pg14-v1", "vectors:pg16-v1"),
+    ]) {
         assert_only(&updated(old, new, "'data:/d'", PINNED), "warning data-not-checked");
     }
     for (old, new) in [("own:1.9", "own:1.10"), ("own:2024.12", "own:2025.1"), ("own:9f3c2ab", "own:1e44d07")]

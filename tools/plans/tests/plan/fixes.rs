@@ -184,7 +184,7 @@ fn a_shared_anchor_or_a_variable_is_left_alone() {
     );
     let variable = format!("{WEB}    deploy:\n      update_config:\n        order: ${{ORDER:-stop-first}}\n");
     for (stack, why) in
-        [(shared, "an anchor would pass the edit on"), (variable, "a variable sets the value")]
+        effort::rows([(shared, "an anchor would pass the edit on"), (variable, "a variable sets the value")])
     {
         let release = Release::of(&[&stack]);
         let (settings, reasons) = release.advice();
@@ -211,11 +211,11 @@ fn nothing_overlaps_that_must_run_once_or_gets_no_requests() {
     assert_eq!(Release::of(&[WEB]).advice().0, ["deploy.update_config.order"]);
     let once = ["    command: celery beat\n", "    deploy: {restart_policy: {condition: none}}\n"];
     let stacks = once.iter().map(|keys| format!("{WEB}{keys}"));
-    for stack in stacks.chain([
+    for stack in effort::rows(stacks.chain([
         WEB.replace("    ports: ['80:80']\n", ""),
         WEB.replace("shop/web", "redis"),
         WEB.replace("shop/web", "shop/dbmigrator"),
-    ]) {
+    ])) {
         let settings = Release::of(&[&stack]).advice().0;
         assert!(settings.iter().all(|path| path.starts_with("healthcheck")), "{stack}: {settings:?}");
     }
@@ -272,7 +272,9 @@ fn a_bad_release_is_only_rolled_back_without_a_database() {
         release.plan_of(&release.files).to_json()["what_if"][0]["prevented_by"].to_string()
     };
     assert!(remedy(WEB).contains("start-first") && remedy(WEB).contains("rollback"));
-    for database in ["    environment: [DATABASE_URL=x]\n", "  store: {image: store, volumes: [/data]}\n"] {
+    for database in
+        effort::rows(["    environment: [DATABASE_URL=x]\n", "  store: {image: store, volumes: [/data]}\n"])
+    {
         let settings = remedy(&format!("{WEB}{database}"));
         assert!(settings.contains("healthcheck.test") && !settings.contains("rollback"), "{settings}");
     }

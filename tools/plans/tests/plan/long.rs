@@ -35,9 +35,10 @@ fn markdown_shortens_fields_and_details_and_keeps_the_findings() {
 
 #[test]
 fn markdown_drops_detail_in_steps_and_names_each_finding() {
-    for (services, form) in
-        [(600, "**Problem**: No task of service-number-7 runs.<br>"), (2_000, "`outage`, 2000 times: ")]
-    {
+    for (services, form) in effort::rows([
+        (600, "**Problem**: No task of service-number-7 runs.<br>"),
+        (2_000, "`outage`, 2000 times: "),
+    ]) {
         let markdown = long_plan(services).to_markdown();
         assert!(markdown.len() < 65_536 && markdown.contains(form), "{markdown}");
         assert!((0..services).all(|number| markdown.contains(&format!(" service-number-{number}"))));

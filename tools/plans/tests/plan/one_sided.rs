@@ -15,7 +15,7 @@ fn changed(services: &str, from: &str, to: &str) -> Plan {
 /// Each case replaces a text, and has a part of the only finding of the kind. An empty part stands for no finding.
 #[track_caller]
 fn check(code: &str, services: &str, cases: &[(&str, &str, &str)]) {
-    for (from, to, part) in cases {
+    for (from, to, part) in effort::rows(cases) {
         let plan = changed(services, from, to);
         let all = plan.to_text(true).to_string();
         let of_kind: Vec<_> = plan.findings.iter().filter(|finding| finding.code == code).collect();

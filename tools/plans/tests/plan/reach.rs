@@ -73,7 +73,7 @@ fn codes(plan: &Plan) -> Vec<&str> {
 /// Each case replaces a text of the stack, and has the only finding about reachability with a part of its sentences.
 #[track_caller]
 fn assert_found(old: &str, cases: &[(&str, &str, &str, Level, &str)]) {
-    for (from, to, code, level, part) in cases {
+    for (from, to, code, level, part) in effort::rows(cases) {
         let plan = Case::was(old).plan(&edited(old, from, to));
         let all = plan.to_text(true).to_string();
         assert_eq!(codes(&plan), [*code], "{to}:\n{all}");
@@ -87,7 +87,7 @@ fn assert_found(old: &str, cases: &[(&str, &str, &str, Level, &str)]) {
 
 #[track_caller]
 fn assert_quiet(old: &str, cases: &[(&str, &str)]) {
-    for (from, to) in cases {
+    for (from, to) in effort::rows(cases) {
         let plan = Case::was(old).plan(&edited(old, from, to));
         assert_eq!(codes(&plan), [""; 0], "{to}:\n{}", plan.to_text(true));
     }

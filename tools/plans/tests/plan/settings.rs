@@ -18,7 +18,7 @@ fn changed(old: &str, new: &str) -> Plan {
 /// Each case has the old keys, the new keys, and a part of the finding. The way back has no such finding.
 #[track_caller]
 fn assert_found(code: &str, cases: &[(&str, &str, &str)]) {
-    for (old, new, part) in cases {
+    for (old, new, part) in effort::rows(cases) {
         let text = found(&changed(old, new), code).text.clone();
         assert!(text.contains(part), "no `{part}` in: {text}");
         assert_absent(code, &[(new, old)]);
@@ -27,7 +27,7 @@ fn assert_found(code: &str, cases: &[(&str, &str, &str)]) {
 
 #[track_caller]
 fn assert_absent(code: &str, cases: &[(&str, &str)]) {
-    for (old, new) in cases {
+    for (old, new) in effort::rows(cases) {
         let plan = changed(old, new);
         assert!(plan.findings.iter().all(|finding| finding.code != code), "{new}:\n{}", plan.to_text(true));
     }

@@ -136,9 +136,13 @@ fn a_service_calls_the_one_that_it_names() {
 
 #[test]
 fn a_word_that_equals_the_name_of_a_service_is_not_a_call() {
-    for variable in
-        ["POSTGRES_USER=db", "DB_TYPE=db", "IMAGE=db:80", "ALLOWED_HOSTS=db", "BUCKET_URL=s3://db/x"]
-    {
+    for variable in effort::rows([
+        "POSTGRES_USER=db",
+        "DB_TYPE=db",
+        "IMAGE=db:80",
+        "ALLOWED_HOSTS=db",
+        "BUCKET_URL=s3://db/x",
+    ]) {
         assert_eq!(found(&update_of_db(variable), "outage").requests, None, "{variable}");
     }
 }

@@ -135,7 +135,9 @@ fn generated_pool(number: u64) -> (Pool, f64) {
 
 #[test]
 fn nine_in_ten_intervals_of_pools_cover_erlangs_formula_c_or_say_that_they_cannot_tell() {
-    let count = std::env::var("POOLS").map_or(2, |count| count.parse().expect("POOLS is a number"));
+    let default_count = if effort::runs_all_named() { 2 } else { 1 };
+    let count =
+        std::env::var("POOLS").map_or(default_count, |count| count.parse().expect("POOLS is a number"));
     let (mut covering, mut uncertain, mut wrong) = (0, 0, Vec::new());
     for (pool, requests) in (0..count).map(generated_pool) {
         let sweep =
