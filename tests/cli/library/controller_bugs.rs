@@ -20,7 +20,7 @@ expect:
   - {{ at: 300s, {expectation} }}
 "
     );
-    ClusterCases::around_text(&text).expect("it is valid").runs(effort::share(500).min(256) as u32)
+    ClusterCases::around_text(&text).expect("it is valid").runs(if effort::runs_all() { 256 } else { 100 })
 }
 
 fn search_among(cases: CasesAround, controller: fn(bool) -> Controller) -> Vec<String> {

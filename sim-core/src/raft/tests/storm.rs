@@ -336,7 +336,8 @@ fn storms_cover_elections_changes_and_snapshots() {
 
     let mut runner = TestRunner::deterministic();
     let (mut elections, mut entries, mut changes, mut snapshots) = (0, 0, 0, 0);
-    let storms = effort::share(50);
+    // Fewer than ten storms need not reach these averages.
+    let storms = effort::share(50).max(10);
     for _ in 0..storms {
         let disturbances = disturbances().new_tree(&mut runner).expect("a storm can be made").current();
         let mut storm = Storm::new(&disturbances);
