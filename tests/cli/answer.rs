@@ -9,7 +9,7 @@ use crate::common::with_advice::run;
 use crate::common::{as_typed, folder};
 
 /// Each case with the kind and name of the cause of its first finding, and the edit of its first fix, if that was tried.
-const CASES: [(&str, &str, Option<&str>); 86] = [
+const CASES: [(&str, &str, Option<&str>); 87] = [
     ("check-in-one-word", "obstacle unhealthy", None),
     ("check-without-curl", "obstacle unhealthy", None),
     ("checks-need-peers", "obstacle needed-service", None),
@@ -77,6 +77,7 @@ const CASES: [(&str, &str, Option<&str>); 86] = [
     ("removed-stack", "command", None),
     ("quorum-then-need", "obstacle no-quorum", None),
     ("rerun", "obstacle exits", None),
+    ("repeated-update", "anomaly ran-twice", Some("- { at: 67s, docker: \"service update --force api\" }")),
     ("repeated-cuts", "heartbeats", Some("settings.heartbeat: 50s")),
     ("same-deployment", "", None),
     ("same-name", "anomaly shared-name", None),

@@ -212,15 +212,17 @@ fn overlap_cost(anomaly: &Anomaly, overlap: &Overlap, run: &Run<'_>, locale: Loc
 fn explain_overlap(overlap: &Overlap, run: &Run<'_>, locale: Locale) -> Vec<String> {
     let objects = &run.recording.census;
     let (task, host) = (objects.task_name(overlap.old), objects.names().host(overlap.hosts[0]));
-    let key = match overlap.reason {
-        OverlapReason::LostNode(_) => "anomaly-twice.lost-node",
-        OverlapReason::StopTimeout => "anomaly-twice.timeout",
-        OverlapReason::NewLeader => "anomaly-twice.new-leader",
-        OverlapReason::PausedUpdate => "anomaly-twice.paused",
-        OverlapReason::Unmanaged => "anomaly-twice.unmanaged",
-        OverlapReason::Surplus => "anomaly-twice.surplus",
+    let mut clause = match overlap.reason {
+        OverlapReason::LostNode(_) => say!(locale, "anomaly-twice.lost-node", task, host),
+        OverlapReason::StopTimeout => say!(locale, "anomaly-twice.timeout", task),
+        OverlapReason::NewLeader => say!(locale, "anomaly-twice.new-leader", task),
+        OverlapReason::PausedUpdate => say!(locale, "anomaly-twice.paused", task),
+        OverlapReason::ClearedStatus(at) => {
+            say!(locale, "anomaly-twice.cleared-status", task, time = locale.time(at))
+        }
+        OverlapReason::Unmanaged => say!(locale, "anomaly-twice.unmanaged", task, host),
+        OverlapReason::Surplus => say!(locale, "anomaly-twice.surplus", task),
     };
-    let mut clause = say!(locale, key, task, host);
     if let Some(exception) = overlap.reason.exception() {
         clause = say!(locale, "exception-known", clause, name = exception_name(exception));
     }

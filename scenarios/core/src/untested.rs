@@ -19,7 +19,7 @@ use sim_core::metrics::ObjectIndex;
 use sim_core::model::setup::{ClientCommand, Stimulus};
 use sim_core::model::{
     CommandId, ExtendedRecord, Fact, FactId, FactRecord, HostId, ManagerEvent, NoEffect, NodeId, ServiceId,
-    ServiceSpec,
+    ServiceSpec, UpdateState,
 };
 use sim_core::{Simulation, View};
 
@@ -39,13 +39,15 @@ pub(crate) struct Usage {
     answered: Vec<(CommandId, RangeInclusive<SimTime>)>,
     /// The latest spec of each service, by its name.
     specs: SortedMap<String, Arc<ServiceSpec>>,
-    /// When each service got another spec.
-    spec_changes: SortedSet<(String, SimTime)>,
+    /// When each service got another spec, or lost the status of an unfinished update.
+    service_changes: SortedSet<(String, SimTime)>,
     /// The image of each service in the store, with the hosts that run it from the start.
     stored_images: SortedMap<String, SortedSet<HostId>>,
     rules: Rules,
     has_read_store: bool,
     changed_services: Vec<ServiceId>,
+    /// Those of `changed_services` whose unfinished update has lost its status.
+    cleared_updates: SortedSet<ServiceId>,
     changed_nodes: Vec<NodeId>,
 }
 
@@ -75,6 +77,13 @@ impl Usage {
             }
             Fact::ServiceCreated { service } | Fact::ServiceUpdated { service } => {
                 self.changed_services.push(*service)
+            }
+            // That resumes a paused update, and keeps one in progress from completing or rolling back.
+            Fact::ServiceUpdateStatus { service, from: Some(from), to: None, .. }
+                if !matches!(from, UpdateState::Completed | UpdateState::RollbackCompleted) =>
+            {
+                self.changed_services.push(*service);
+                self.cleared_updates.insert(*service);
             }
             Fact::NodeUpdated { node } | Fact::NodeStatus { node, .. } | Fact::NodeRole { node, .. } => {
                 self.changed_nodes.push(*node)
@@ -108,9 +117,10 @@ impl Usage {
             self.stored_images.entry(service.spec.task.container.image.clone()).or_default();
             let name = &service.spec.annotations.name;
             let earlier = self.specs.insert(name.clone(), Arc::clone(&service.spec));
+            let is_cleared = self.cleared_updates.remove(&service.id);
             // Any update of a job runs it again.
-            if earlier.as_ref() != Some(&service.spec) || service.spec.mode.is_job() {
-                self.spec_changes.insert((name.clone(), time));
+            if is_cleared || earlier.as_ref() != Some(&service.spec) || service.spec.mode.is_job() {
+                self.service_changes.insert((name.clone(), time));
             }
             self.rules.add(&service.spec, store, view.seed());
         }

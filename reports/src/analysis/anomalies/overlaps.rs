@@ -8,13 +8,15 @@ use sim_core::internal::{Exception, FaultKind, Faults, Replica};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::Setup;
 use sim_core::model::{
-    DataEvent, Fact, FactId, FactRecord, HostId, NodeId, NodeState, ServiceMode, TaskId, TaskState,
+    DataEvent, Fact, FactId, FactRecord, HostId, NodeId, NodeState, ServiceId, ServiceMode, TaskId,
+    TaskState, UpdateState,
 };
 
 use super::{Anomaly, AnomalyKind, has_data};
 use crate::Run;
 use crate::analysis::causes::Causes;
 use crate::analysis::lifetimes::Lifetimes;
+use crate::analysis::updates::command_behind;
 
 /// A shorter overlap is only the time that the old container takes to stop.
 const OVERLAP_MIN: SimDuration = SimDuration::from_secs(1);
@@ -57,6 +59,8 @@ pub enum OverlapReason {
     NewLeader,
     /// An update was paused while the managers wanted both.
     PausedUpdate,
+    /// A command at this time cleared the status of the update that created the newer task, so that it had no second pass.
+    ClearedStatus(SimTime),
     /// The old container was restarted by hand, and ran without a task.
     Unmanaged,
     /// The managers want both at the end, and no update explains that.
@@ -72,6 +76,7 @@ impl OverlapReason {
             OverlapReason::StopTimeout => Some(Exception::StopTimeout),
             OverlapReason::NewLeader => Some(Exception::NewLeader),
             OverlapReason::PausedUpdate => Some(Exception::PausedUpdate),
+            OverlapReason::ClearedStatus(_) => Some(Exception::UnrecordedOutcome),
             OverlapReason::Unmanaged => Some(Exception::UnmanagedContainer),
             OverlapReason::Surplus => None,
         }
@@ -129,6 +134,8 @@ struct History<'a> {
     losses: SortedMap<NodeId, Vec<&'a FactRecord>>,
     /// The facts with which a manager began to lead.
     leaderships: Vec<FactId>,
+    /// The last change of the update status of each service.
+    last_statuses: SortedMap<ServiceId, &'a FactRecord>,
     second_writers: SortedSet<TaskId>,
     causes: OnceCell<Causes<'a>>,
 }
@@ -137,6 +144,7 @@ impl<'a> History<'a> {
     fn of(lifetimes: &'a Lifetimes<'a>, run: &Run<'a>) -> Self {
         let (recording, setup) = (run.recording, run.view.setup());
         let (mut losses, mut leaderships) = (SortedMap::<NodeId, Vec<&FactRecord>>::new(), Vec::new());
+        let mut last_statuses = SortedMap::new();
         for record in &recording.facts {
             if let Fact::NodeStatus { node, to: NodeState::Down, .. } | Fact::NodeRemoved { node } =
                 record.fact
@@ -144,12 +152,15 @@ impl<'a> History<'a> {
                 losses.entry(node).or_default().push(record);
             } else if let Fact::Leadership { active: true, .. } = record.fact {
                 leaderships.push(record.id);
+            } else if let Fact::ServiceUpdateStatus { service, .. } = record.fact {
+                last_statuses.insert(service, record);
             }
         }
         let notes = recording.volumes().notes().iter();
         let writers = notes.filter(|note| matches!(note.fact.event, DataEvent::SecondWriter { .. }));
         let second_writers = writers.map(|note| note.fact.task).collect();
-        History { recording, setup, lifetimes, losses, leaderships, second_writers, causes: OnceCell::new() }
+        let causes = OnceCell::new();
+        History { recording, setup, lifetimes, losses, leaderships, last_statuses, second_writers, causes }
     }
 
     /// When the container of a task ended for good.
@@ -239,7 +250,8 @@ impl<'a> History<'a> {
         if has_failed || until < period.start + SURPLUS_MIN {
             return None;
         }
-        let updates = recording.obstacles().updates(recording.census.task(new)?.service?);
+        let service = recording.census.task(new)?.service?;
+        let updates = recording.obstacles().updates(service);
         let begun = updates.partition_point(|update| update.period.start + SURPLUS_MIN <= until);
         if let Some(update) = updates[..begun].last()
             && matches!(update.outcome, UpdateOutcome::Paused | UpdateOutcome::RollbackPaused)
@@ -250,8 +262,29 @@ impl<'a> History<'a> {
         let is_wanted =
             |task| recording.census.task(task).is_some_and(|entry| entry.desired == TaskState::Running);
         let is_updating = updates.last().is_some_and(|update| update.outcome == UpdateOutcome::InProgress);
+        if until != recording.ended || !is_wanted(old) || !is_wanted(new) || is_updating {
+            return None;
+        }
         let entry = new_life.creation.and_then(|creation| recording.origins.nearest(creation.id));
-        (until == recording.ended && is_wanted(old) && is_wanted(new) && !is_updating)
-            .then_some((OverlapReason::Surplus, entry))
+        let is_of_last_update = entry.is_some()
+            && updates.last().is_some_and(|last| recording.origins.nearest(last.fact) == entry);
+        if is_of_last_update && let Some(command) = self.clearing_command(service) {
+            return Some((OverlapReason::ClearedStatus(command.time), Some(command.id)));
+        }
+        Some((OverlapReason::Surplus, entry))
+    }
+
+    /// The command that cleared the status of the last update of a service while that was in progress.
+    fn clearing_command(&self, service: ServiceId) -> Option<&'a FactRecord> {
+        let last = self.last_statuses.get(&service)?;
+        let Fact::ServiceUpdateStatus {
+            from: Some(UpdateState::Updating | UpdateState::RollbackStarted),
+            to: None,
+            ..
+        } = last.fact
+        else {
+            return None;
+        };
+        self.recording.fact(command_behind(self.recording, last.id)?)
     }
 }

@@ -23,6 +23,9 @@ pub(super) fn sentence(overlap: &Overlap, run: &Run<'_>, narrator: &Narrator<'_>
         }
         OverlapReason::NewLeader => say!(locale, "why-overlap-new-leader"),
         OverlapReason::PausedUpdate => say!(locale, "why-overlap-paused"),
+        OverlapReason::ClearedStatus(at) => {
+            say!(locale, "why-overlap-cleared-status", time = locale.time(at))
+        }
         OverlapReason::Unmanaged => say!(locale, "why-overlap-unmanaged", host),
         OverlapReason::Surplus => say!(locale, "why-overlap-surplus"),
     };

@@ -29,7 +29,9 @@ pub(super) fn problem(anomaly: &Anomaly) -> Option<Problem> {
             OverlapReason::LostNode(_) if overlap.is_single => AnomalyProblem::SingleReplicaTwice,
             OverlapReason::LostNode(_) | OverlapReason::NewLeader => AnomalyProblem::ReplicaTwice,
             OverlapReason::StopTimeout => AnomalyProblem::SlowStop,
-            OverlapReason::PausedUpdate | OverlapReason::Surplus => AnomalyProblem::SurplusTask,
+            OverlapReason::PausedUpdate | OverlapReason::ClearedStatus(_) | OverlapReason::Surplus => {
+                AnomalyProblem::SurplusTask
+            }
             OverlapReason::Unmanaged => AnomalyProblem::UnmanagedContainer,
         },
         AnomalyKind::Killed(kill) if kill.was_raised => AnomalyProblem::OldGracePeriod,

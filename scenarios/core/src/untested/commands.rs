@@ -68,7 +68,7 @@ fn reason(
     Some(Reason::new(words!("untested-command", error = shortened(&printed.join("; "))), fix))
 }
 
-/// The reason if `service update` has set only values that its service had. Without any, it may resume a paused update.
+/// The reason if `service update` has set only values that its service had, and has met no unfinished update.
 fn same_spec(
     command: &DockerCommand,
     period: &RangeInclusive<SimTime>,
@@ -79,7 +79,7 @@ fn same_spec(
     };
     let meanwhile = (service.clone(), *period.start())..=(service.clone(), *period.end());
     let is_unchanged =
-        run.usage.specs.contains_key(service) && run.usage.spec_changes.range(meanwhile).next().is_none();
+        run.usage.specs.contains_key(service) && run.usage.service_changes.range(meanwhile).next().is_none();
     let problem = words!("untested-same-spec", service = &**service);
     (is_unchanged && !changes.is_empty()).then(|| Reason::new(problem, words!("untested-same-spec.fix")))
 }
