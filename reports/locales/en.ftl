@@ -1424,6 +1424,7 @@ repair-failed-update = { $data ->
     [0] update { $service } again once the cause is gone, or go back with `docker service rollback { $service }`
    *[other] update { $service } again once the cause is gone; roll back only if the old version can read what the new one has written
   }
+repair-without-rollback = update { $service } again once the cause is gone; Swarm no longer has a spec from before the failures to roll back to
 repair-firewall = open ports 2377/tcp, 7946/tcp, 7946/udp and 4789/udp between the nodes
 repair-link = repair the network between the nodes
 repair-new-address = give managers fixed addresses; restore the old address or, while the swarm has its quorum, let the node join again with the new one

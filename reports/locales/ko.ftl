@@ -925,6 +925,7 @@ repair-failed-update = { $data ->
     [0] 원인을 없앤 뒤 { $service } 서비스를 다시 업데이트하거나 `docker service rollback { $service }` 명령으로 되돌리세요
    *[other] 원인을 없앤 뒤 { $service } 서비스를 다시 업데이트하세요. 롤백은 이전 버전이 새 버전의 데이터를 읽을 수 있을 때만 하세요
   }
+repair-without-rollback = 원인을 없앤 뒤 { $service } 서비스를 다시 업데이트하세요. Swarm에는 롤백할 실패 이전의 스펙이 더는 없습니다
 repair-firewall = 노드 사이에 2377/tcp, 7946/tcp, 7946/udp, 4789/udp 포트를 여세요
 repair-link = 노드 사이의 네트워크를 복구하세요
 repair-new-address = 매니저에는 고정 주소를 쓰세요. 이전 주소를 되돌리거나, 스웜에 쿼럼이 있는 동안 노드가 새 주소로 다시 참여하게 하세요

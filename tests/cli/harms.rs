@@ -141,3 +141,34 @@ fn why_tells_anomalies_and_names_exceptions() {
         assert!(answer.contains(expected) && !answer.contains("nothing is wrong"), "{name}: {answer}");
     }
 }
+
+#[test]
+fn a_rollback_is_advised_only_if_it_ends_the_failures() {
+    let later_commands = [
+        ("service ls", true),
+        ("service update -d --image broken web", false),
+        ("service scale -d web=4", false),
+        ("service update -d --env-add LEVEL=debug web", false),
+    ];
+    for (later, helps) in later_commands {
+        let with_last = |last: &str| {
+            simulate(&format!(
+                "name: later\nuntil: 200s\ntimeline:\n\
+                 - {{ at: 0s, docker: 'service create -d --name web --replicas 3 app' }}\n\
+                 - {{ at: 10s, docker: 'service update -d --image broken web' }}\n\
+                 - {{ at: 40s, docker: '{later}' }}\n\
+                 - {{ at: 100s, docker: '{last}' }}\n{CLUSTER}"
+            ))
+        };
+        let (scenario, outcome) = with_last("service ls");
+        let advice = findings(&scenario, &outcome).join("\n");
+        assert_eq!(advice.contains("docker service rollback web"), helps, "{later}: {advice}");
+        assert_eq!(advice.contains("no longer has a spec"), !helps, "{later}: {advice}");
+
+        let (_, rolled_back) = with_last("service rollback -d web");
+        let store = rolled_back.simulation.view().store().expect("the swarm has a leader");
+        let is_restored =
+            store.services().all(|service| service.spec.task.container.image.starts_with("app"));
+        assert_eq!(is_restored, helps, "{later}");
+    }
+}

@@ -21,6 +21,8 @@ pub enum Problem {
     Obstacle(Obstacle),
     /// What an updater has made of a failed task.
     FailedUpdate(UpdateReaction),
+    /// An update has failed, and a later one has replaced the spec to which a rollback should return.
+    FailedUpdateWithoutRollback,
     /// A program with this role has exited with 0 within the monitor period, which an update counts as a failure.
     FinishedInUpdate(Role),
     /// The scheduler no longer tries to place a task.
@@ -154,6 +156,7 @@ pub fn repairs_for(problem: impl Into<Problem>) -> Repairs {
     match problem.into() {
         Problem::Obstacle(obstacle) => for_obstacle(obstacle),
         Problem::FailedUpdate(reaction) => for_failed_update(reaction),
+        Problem::FailedUpdateWithoutRollback => row(&[], "repair-without-rollback"),
         Problem::FinishedInUpdate(Role::Periodic(_)) => row(&[], "repair-periodic-update"),
         Problem::FinishedInUpdate(_) => row(&[], "repair-as-job"),
         Problem::StrandedTask => freeing_row(&[restarts::FORCE_UPDATE], "repair-stranded-task"),

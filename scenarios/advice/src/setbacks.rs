@@ -6,6 +6,7 @@ mod anomalies;
 mod effect;
 mod evidence;
 mod problems;
+mod rollback;
 
 use std::cell::OnceCell;
 use std::sync::Arc;
@@ -154,6 +155,9 @@ impl RepairSearch<'_> {
                 let has_data = self.has_data(&target.service, problem);
                 // No trial has shown that the missing node would have room.
                 let list = if problem == Problem::MissingNode { &mut last_resorts } else { &mut remedies };
+                let is_too_late =
+                    matches!(problem, Problem::FailedUpdate(_)) && rollback::is_futile(target, outcome);
+                let problem = if is_too_late { Problem::FailedUpdateWithoutRollback } else { problem };
                 list.extend(untested(subject, &target.service, problem, has_data));
             }
             if let Some((trial, effect)) = found {
@@ -261,6 +265,7 @@ impl RepairSearch<'_> {
             self.profiles.get_or_init(|| Profiles::of_scenario(&self.scenario.setup, [])).get(service);
         let risk = match problem {
             Problem::FailedUpdate(_)
+            | Problem::FailedUpdateWithoutRollback
             | Problem::Obstacle(Obstacle::StrandedJob { .. })
             | Problem::Anomaly(
                 AnomalyProblem::UnfinishedWork | AnomalyProblem::UnstartedWork | AnomalyProblem::FailedWork,

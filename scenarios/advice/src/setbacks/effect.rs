@@ -201,6 +201,7 @@ fn measured_kind(problem: Problem, setback: &Setback) -> Option<ObstacleKind> {
         Problem::Host(_) if matches!(setback.kind, SetbackKind::NeedlessRestart(_)) => None,
         Problem::Host(_) => setback.obstacle.map(|obstacle| obstacle.kind),
         Problem::FailedUpdate(_)
+        | Problem::FailedUpdateWithoutRollback
         | Problem::FinishedInUpdate(_)
         | Problem::Anomaly(_)
         | Problem::Eviction
