@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use crate::common::{files, folder, run};
 
 /// The releases after the first, oldest first.
-const PINNED: [&str; 4] = ["f7024f69", "73a179de", "47748424", "1e8027a3"];
+const PINNED: [&str; 5] = ["f7024f69", "73a179de", "47748424", "1e8027a3", "c45a4c64"];
 
 /// The releases whose costly checks run. Pinning a release needs the results of all earlier ones.
 fn checked_releases() -> Vec<&'static str> {

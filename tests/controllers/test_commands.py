@@ -11,6 +11,7 @@ import pytest
 
 EXAMPLE = Path(__file__).resolve().parents[2] / "examples" / "controller"
 NIGHTLY = EXAMPLE / "nightly.yaml"
+COMPAT = Path(__file__).resolve().parents[1] / "compat"
 
 
 @pytest.fixture(autouse=True)
@@ -58,6 +59,12 @@ def test_a_counterexample_is_a_regression_test():
     alone = subprocess.run([os.environ["SWARM_SIM"], "test", saved], capture_output=True, text=True, check=False)
     assert alone.returncode == 2
     assert "the controller rotate has no command" in alone.stderr
+
+
+def test_a_counterexample_of_a_release_tells_the_bug_from_its_repair():
+    saved = COMPAT / "c45a4c64" / "stored" / "controller-counterexample.yaml"
+    assert call("test", f"sh {EXAMPLE}/rotate.sh", scenario=saved).returncode == 1
+    assert call("test", f"sh {EXAMPLE}/repaired.sh", "--strict", scenario=saved).returncode == 0
 
 
 def test_the_number_of_jobs_changes_no_byte():

@@ -29,7 +29,9 @@ fn commands_keep_their_exit_codes_and_keys_and_stored_files_their_results() {
         let folder = &folders[release];
         let _ = fs::remove_dir_all(folder.join("out"));
         fs::create_dir(folder.join("out")).expect("the folder can be made");
-        let ran = run(folder, &words(call));
+        let mut program = command(folder, &words(call));
+        program.env("SWARM_SIM", env!("CARGO_BIN_EXE_swarm-sim"));
+        let ran = finish(program);
         let mut items = Items::from([format!("exit {}", ran.code)]);
         if let Ok(json) = serde_json::from_str(&ran.stdout) {
             add_keys("stdout ", &json, &mut items);

@@ -159,6 +159,19 @@ test('progress survives a reload, and moves to another browser in a file', async
   expect(await page.locator('.level-list li:has(small) a').allInnerTexts()).toEqual(['Level 1: Keep them running']);
 });
 
+test('the progress file and the link with code of a release open whole', async () => {
+  const stored = join(import.meta.dirname, '../../../../tests/compat/c45a4c64/stored');
+  const unfinished = '// Not finished yet.\nfunction reconcile() {\n  return [];\n}\n';
+  const { page } = await openLevel('');
+  await page.locator('input[type=file]').setInputFiles(join(stored, 'progress.json'));
+  await page.getByText('Your progress is loaded.').waitFor();
+  const [before, after] = [join(stored, 'progress.json'), await downloaded(page, 'Save my progress')].map((file) => JSON.parse(readFileSync(file, 'utf8')) as object);
+  expect(after).toMatchObject(before ?? {});
+
+  const { page: reader } = await openPage(browser, served.address + readFileSync(join(stored, 'link-with-code.txt'), 'utf8').trim());
+  expect(await reader.locator('.level-linked pre').textContent()).toBe(unfinished);
+});
+
 test('a level can be played with the keyboard alone', async () => {
   const { page } = await openLevel(NAMES[0]);
   const focused = (): Promise<string | null | undefined> => page.evaluate(() => document.activeElement?.getAttribute('role') ?? document.activeElement?.textContent);
