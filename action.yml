@@ -8,8 +8,8 @@ inputs:
     description: Further arguments of `swarm-sim plan`, with quotes as in a shell, such as `--stack shop -c base.yml -c prod.yml`.
     default: ""
   base:
-    description: The branch, tag or commit that is deployed now. The target branch of a pull request counts as it was when the checkout was merged. Not used if `arguments` has `--cluster` or `--was`.
-    default: ${{ github.base_ref || github.event.before }}
+    description: The branch, tag or commit that is deployed now. The target branch of a pull request counts as it was when the checkout was merged, and a merge queue compares with the base of its group. Not used if `arguments` has `--cluster` or `--was`.
+    default: ${{ github.base_ref || github.event.merge_group.base_sha || github.event.before }}
   fail-on:
     description: When the step fails, as for `--fail-on`.
     default: new

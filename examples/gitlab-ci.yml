@@ -35,8 +35,17 @@ plan:
       cat plan.md
       notes="$CI_API_V4_URL/projects/$CI_PROJECT_ID/merge_requests/$CI_MERGE_REQUEST_IID/notes"
       api() { curl -sSf -H "PRIVATE-TOKEN: $PLAN_TOKEN" "$@"; }
-      old=$(api "$notes?per_page=100&sort=asc" |
-        jq -r --arg mark "$mark" '[.[] | select(.body | startswith($mark)) | .id][0] // empty')
-      if [ -n "$old" ]; then api -X PUT -F "body=<plan.md" "$notes/$old" > /dev/null
-      elif [ "$(tail -n 1 plan.md)" != '<!-- swarm-sim unchanged -->' ]; then api -F "body=<plan.md" "$notes" > /dev/null; fi
+      comment() {
+        page=0 old='' count=100
+        while [ -z "$old" ] && [ "$count" = 100 ]; do
+          page=$((page + 1))
+          found=$(api "$notes?per_page=100&sort=asc&page=$page") && count=$(printf %s "$found" | jq length) || return
+          old=$(printf %s "$found" | jq -r --arg mark "$mark" '[.[] | select(.body | startswith($mark)) | .id][0] // empty')
+        done
+        if [ -n "$old" ]; then api -X PUT -F "body=<plan.md" "$notes/$old" > /dev/null
+        elif [ "$(tail -n 1 plan.md)" != '<!-- swarm-sim unchanged -->' ]; then api -F "body=<plan.md" "$notes" > /dev/null; fi
+      }
+      # GitLab withholds protected variables from most merge requests. Only the plan decides whether the job fails.
+      if [ -z "${PLAN_TOKEN:-}" ]; then echo "The plan is only in this log, because PLAN_TOKEN is not set."
+      elif ! comment; then echo "The plan is only in this log, because commenting failed."; fi
       exit "$code"

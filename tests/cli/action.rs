@@ -9,6 +9,7 @@ use crate::common::{ProgramOutput, finish, folder};
 /// Logs its arguments, keeps the comment, and answers from the files `comments`, `read-only` and `release`.
 const GH: &str = r#"#!/usr/bin/env bash
 echo "$*" >>"$RUNNER_TEMP/calls"
+echo "$GH_HOST $GH_ENTERPRISE_TOKEN" >"$RUNNER_TEMP/host"
 case "$*" in
 "api user"*) exit 1 ;;
 *--paginate*) cat "$RUNNER_TEMP/comments" ;;
@@ -82,6 +83,10 @@ impl Runner {
     }
 
     fn plan(&self, inputs: &[(&str, &str)]) -> ProgramOutput {
+        finish(self.plan_command(inputs))
+    }
+
+    fn plan_command(&self, inputs: &[(&str, &str)]) -> Command {
         let defaults = [
             ("FILES", "stacks/*.yml"),
             ("ARGUMENTS", "--workers 2"),
@@ -93,7 +98,7 @@ impl Runner {
         let mut command = self.script("plan");
         command.envs(defaults.iter().chain(inputs).map(|(name, value)| (format!("SWARM_SIM_{name}"), value)));
         command.current_dir(self.0.join("checkout"));
-        finish(command)
+        command
     }
 
     /// Runs a copy of the script in an action of version 9.9.9.
@@ -102,6 +107,8 @@ impl Runner {
         fs::create_dir_all(self.0.join("action/tools/action")).expect("created");
         let copy = self.0.join("action/tools/action/install");
         fs::copy(original.get_args().next().expect("it runs a script"), &copy).expect("copied");
+        let script = Path::new(original.get_args().next().expect("it runs a script"));
+        fs::copy(script.with_file_name("host.sh"), copy.with_file_name("host.sh")).expect("copied");
         self.write("action/Cargo.toml", "version = \"9.9.9\"\n");
         let mut command = Command::new("bash");
         command
@@ -242,4 +249,40 @@ fn each_plan_of_a_job_has_its_own_category_in_code_scanning() {
     };
     assert_ne!(category(("ARGUMENTS", "--stack a")), category(("ARGUMENTS", "--stack b")));
     assert_eq!(category(("CATEGORY", "staging")), "staging");
+}
+
+#[test]
+fn on_an_enterprise_server_the_token_goes_to_that_server_and_not_to_the_stack() {
+    let runner =
+        Runner::with_change("action-enterprise", &STACK.replace("web:1", "web:2${GH_ENTERPRISE_TOKEN}"));
+    let mut command = runner.plan_command(&[]);
+    command.env("GITHUB_SERVER_URL", "https://github.shop.example/");
+    assert_eq!(finish(command).code, 0);
+    assert_eq!(runner.read("host"), "github.shop.example hunter2\n");
+    assert!(runner.read("comment").contains("shop/web:2") && !runner.read("comment").contains("hunter2"));
+}
+
+#[test]
+fn without_a_token_the_plan_is_in_the_summary_and_decides_the_job() {
+    let runner = Runner::with_change("action-no-token", &STACK.replace("web:1", "web:2"));
+    let mut command = runner.plan_command(&[]);
+    command.env("GH_TOKEN", "");
+    let ran = finish(command);
+    assert!(ran.code == 0 && ran.stdout.contains("the input 'token' is empty"), "{ran:?}");
+    assert!(runner.read("summary").contains("shop/web:2") && runner.read("calls").is_empty());
+}
+
+#[test]
+fn a_merge_queue_compares_with_the_base_of_its_group() {
+    let action =
+        fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("action.yml")).expect("it exists");
+    assert!(action.contains("github.base_ref || github.event.merge_group.base_sha || github.event.before"));
+
+    let runner = Runner::with_change("action-merge-queue", &STACK.replace("web:1", "web:2"));
+    runner.shell("git -C origin rev-parse main >base");
+    let mut command = runner.plan_command(&[("BASE", runner.read("base").trim()), ("PULL_REQUEST", "")]);
+    command.env("GITHUB_EVENT_NAME", "merge_group").env("GITHUB_BASE_REF", "");
+    let ran = finish(command);
+    assert!(ran.code == 0 && runner.read("summary").contains("shop/web:2"), "{ran:?}");
+    assert_eq!(runner.read("calls"), "");
 }

@@ -14,7 +14,7 @@ import threading
 from collections.abc import Iterator
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
-from urllib.parse import urlsplit
+from urllib.parse import parse_qs, urlsplit
 
 import pytest
 import tomllib
@@ -38,12 +38,14 @@ class Forge(ThreadingHTTPServer):
         self.url = f"http://127.0.0.1:{self.server_port}"
         self.files = {file.name: file.read_bytes() for file in Path(os.environ["PACKAGES"]).iterdir()}
         self.comments: list[str] = []
+        self.refuses_notes = False
 
     def corrupt_archive(self) -> None:
         # It can still be unpacked, so only the checksum tells.
         self.files[f"swarm-sim-{VERSION}-{TARGET}.tar.gz"] += b"\0"
 
-    def answer(self, method: str, path: str, body: bytes) -> bytes | None:
+    def answer(self, method: str, target: str, body: bytes) -> bytes | None:
+        path, query = urlsplit(target).path, parse_qs(urlsplit(target).query)
         if path.startswith(DOWNLOADS):
             return self.files.get(path.removeprefix(DOWNLOADS))
         if path == f"/repos/tools/swarm-sim/releases/tags/v{VERSION}":
@@ -52,9 +54,19 @@ class Forge(ThreadingHTTPServer):
         if path == "/graphql":
             # The client also looks for a draft with that tag.
             return json.dumps({"data": {"repository": {"release": None}}}).encode()
-        if path == NOTES and method == "POST":
-            self.comments.append(body.decode())
-        return b"[]" if path == NOTES else None
+        if not path.startswith(NOTES) or self.refuses_notes:
+            return None
+        if method == "GET":
+            size, page = int(query["per_page"][0]), int(query.get("page", ["1"])[0])
+            notes = [{"id": number, "body": text} for number, text in enumerate(self.comments)]
+            return json.dumps(notes[(page - 1) * size : page * size]).encode()
+        # The body is a form with one field.
+        text = body.decode().split("\r\n\r\n", 1)[1]
+        if method == "POST":
+            self.comments.append(text)
+        else:
+            self.comments[int(path.rsplit("/", 1)[1])] = text
+        return b"{}"
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -62,13 +74,13 @@ class Handler(BaseHTTPRequestHandler):
 
     def do_GET(self) -> None:
         body = self.rfile.read(int(self.headers.get("Content-Length", 0)))
-        answer = self.server.answer(self.command, urlsplit(self.path).path, body)
+        answer = self.server.answer(self.command, self.path, body)
         self.send_response(404 if answer is None else 200)
         self.send_header("Content-Length", str(len(answer or b"")))
         self.end_headers()
         self.wfile.write(answer or b"")
 
-    do_POST = do_GET
+    do_POST = do_PUT = do_GET
 
 
 @pytest.fixture
@@ -103,7 +115,7 @@ def action(forge: Forge, folder: Path) -> subprocess.CompletedProcess[str]:
     )
 
 
-def gitlab_job(forge: Forge, folder: Path) -> subprocess.CompletedProcess[str]:
+def gitlab_job(forge: Forge, folder: Path, token: str = "hunter2") -> subprocess.CompletedProcess[str]:
     """Runs the job for a merge request that changes an image. A build from source only says so, and fails."""
     merge_request = """
         mkdir bin stacks; printf '#!/bin/sh\\necho "cargo $*"; exit 9\\n' >bin/cargo; chmod +x bin/cargo; git init -q
@@ -118,11 +130,11 @@ def gitlab_job(forge: Forge, folder: Path) -> subprocess.CompletedProcess[str]:
         folder,
         SWARM_SIM_REPOSITORY=f"{forge.url}/tools/swarm-sim.git",
         SWARM_SIM_REF=f"v{VERSION}",
-        PLAN_TOKEN="hunter2",
         CI_API_V4_URL=f"{forge.url}/api/v4",
         CI_PROJECT_ID="1",
         CI_MERGE_REQUEST_IID="7",
         CI_MERGE_REQUEST_EVENT_TYPE="merged_result",
+        **({"PLAN_TOKEN": token} if token else {}),
     )
 
 
@@ -144,6 +156,20 @@ def test_the_gitlab_job_downloads_the_release_and_prints_its_plan(forge: Forge, 
     assert ran.returncode == 0 and "shop/web:2" in ran.stdout, ran
     assert "hunter2" not in ran.stdout + ran.stderr
     assert len(forge.comments) == 1 and "shop/web:2" in forge.comments[0]
+
+
+@pytest.mark.parametrize("token", ["", "expired"])
+def test_the_gitlab_job_passes_if_it_cannot_comment(forge: Forge, tmp_path: Path, token: str) -> None:
+    forge.refuses_notes = True
+    ran = gitlab_job(forge, tmp_path, token)
+    assert ran.returncode == 0 and "shop/web:2" in ran.stdout and "only in this log" in ran.stdout, ran
+
+
+@pytest.mark.parametrize("before", [99, 100, 250])
+def test_the_gitlab_job_finds_its_comment_on_any_page(forge: Forge, tmp_path: Path, before: int) -> None:
+    forge.comments = ["Looks good."] * before + ["<!-- swarm-sim -->\nAn older plan."]
+    assert gitlab_job(forge, tmp_path).returncode == 0
+    assert len(forge.comments) == before + 1 and "shop/web:2" in forge.comments[-1]
 
 
 @pytest.mark.parametrize("fault", ["corrupt archive", "unlisted archive", "no release"])
