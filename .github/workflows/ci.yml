@@ -21,6 +21,7 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: Swatinem/rust-cache@v2
       - run: bash .ci/run
+        env: { SWARM_SIM_ALLOW_REAL_ENGINE: "1" }
   native-paths:
     strategy:
       fail-fast: false

@@ -45,4 +45,4 @@ jobs:
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       # The log of `new-storms` has the seeds that repeat a failure.
       - run: bash .ci/full "$STEP"
-        env: { STEP: "${{ matrix.step }}" }
+        env: { STEP: "${{ matrix.step }}", SWARM_SIM_ALLOW_REAL_ENGINE: "1" }

@@ -64,25 +64,13 @@ fn joined_files_may_each_have_a_byte_order_mark() {
 }
 
 #[test]
-fn foreign_text_is_quoted_and_values_are_not() {
+fn foreign_text_is_located_and_never_quoted() {
     let end = DUMP.lines().count() + 1;
     let cases = [
-        (
-            format!("Welcome to Ubuntu\n{DUMP}"),
-            "dump.json:1: this is not JSON: `Welcome to Ubuntu`".to_owned(),
-        ),
-        (
-            format!("[sudo] password for ops: {DUMP}"),
-            "dump.json:1: this is not JSON: `[sudo] password for ops:`".to_owned(),
-        ),
-        (
-            format!("{DUMP}Connection to m1 closed.\n"),
-            format!("dump.json:{end}: this is not JSON: `Connection to m1 closed.`"),
-        ),
-        (
-            "[{\nWARNING: No swap\n}]".to_owned(),
-            "dump.json:2: this is not JSON: `WARNING: No swap`".to_owned(),
-        ),
+        (format!("Welcome to Ubuntu\n{DUMP}"), "dump.json:1: this line is not JSON".to_owned()),
+        (format!("[sudo] password for ops: {DUMP}"), "dump.json:1: this line is not JSON".to_owned()),
+        (format!("{DUMP}Connection to m1 closed.\n"), format!("dump.json:{end}: this line is not JSON")),
+        ("[{\nWARNING: No swap\n}]".to_owned(), "dump.json:2: this line is not JSON".to_owned()),
         (format!("```json\n{DUMP}```"), "dump.json:1: this is a Markdown code fence, not JSON".to_owned()),
         ("[\"A=LE\nAK\"]".to_owned(), "dump.json:2: a string goes on from the line before".to_owned()),
         ("[\"A=LEAK\" 1]".to_owned(), "dump.json:1: this is not JSON, at column 11".to_owned()),

@@ -36,7 +36,7 @@ pub use crate::protocol::FileError;
 pub use crate::protocol::usage::ImageUsage;
 pub use crate::record::counterfactuals::Omission;
 pub use crate::record::events::{Events, Faults};
-pub use crate::record::quotations::quoting_facts;
+pub use crate::record::quotations::{as_displayed, quoting_facts};
 pub use crate::record::restart_loops::{
     LOOP_LENGTH_MIN, Replica, RestartLoop, own_end, replica, tasks_by_replica, uniform_loops,
 };

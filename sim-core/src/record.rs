@@ -16,6 +16,7 @@ mod specs;
 
 pub use specs::{Existence, SpecHistory};
 
+use self::quotations::as_displayed;
 use self::reachability::ReachabilityHistory;
 use crate::cluster::View;
 use crate::compat::events::{event_of, is_fault_or_note};
@@ -70,7 +71,7 @@ pub struct Recorder {
 /// The results of a finished run.
 #[derive(Clone, Debug)]
 pub struct Recording {
-    /// The kept facts in order.
+    /// The kept facts in order. The lines of commands are masked.
     pub facts: Vec<FactRecord>,
     /// The specs of all services over time, if facts were kept.
     pub specs: SpecHistory,
@@ -174,7 +175,7 @@ impl Recorder {
             // If there is not that much memory, the list grows as usual.
             self.facts.try_reserve(15 * count).unwrap_or_default();
         }
-        self.facts.push(record.clone());
+        self.facts.push(as_displayed(record).into_owned());
     }
 
     /// Ends the recording after the run.

@@ -7,6 +7,7 @@ mod dump;
 mod failures;
 mod learn;
 mod many_runs;
+mod protection;
 mod series;
 mod serving;
 mod setup;
@@ -34,8 +35,9 @@ pub(crate) use self::dump::{DoctorArguments, DoctorFormat, DumpArguments, Engine
 pub(crate) use self::failures::FailureArguments;
 pub(crate) use self::learn::{LearnArguments, Starter};
 pub(crate) use self::many_runs::{CompareArguments, SizeArguments, SurviveArguments, SweepArguments};
+use self::protection::{ForceArgument, ValuesArgument};
 pub(crate) use self::series::{SeriesArguments, StartTime};
-pub(crate) use self::serving::{ControlArguments, ServeArguments, TlsArguments};
+pub(crate) use self::serving::{ControlArguments, OpenArguments, ServeArguments, TlsArguments};
 pub(crate) use self::setup::{CompletionsArguments, ManArguments};
 pub(crate) use self::shell::ShellArguments;
 pub(crate) use self::stack::StackArguments;
@@ -89,8 +91,9 @@ pub(crate) enum CliCommand {
     #[command(long_about = "Read a real cluster through docker, with digests for secret values\n\n\
                             The dump uses the docker client on your PATH, and only reads. Values that may be \
                             secret become salted digests, which a plan can still compare.\n\n\
-                            A weak password can be guessed from its digest. To prevent that, set SWARM_SIM_DUMP_KEY \
-                            to a long random text, both for `dump` and for `plan`.")]
+                            The digests have a key, which the first dump creates in ~/.config/swarm-sim/dump-key. \
+                            To use a dump for `plan` on another machine, set SWARM_SIM_DUMP_KEY there to that key. \
+                            If the variable is set, `dump` uses it too.")]
     Dump(DumpArguments),
     /// Turn the dump of a real cluster into a scenario
     Import(ImportArguments),
@@ -215,9 +218,11 @@ pub(crate) struct RunArguments {
     /// Skip the extra runs that find out whether a tie decided the outcome
     #[arg(long)]
     pub(crate) no_tie_check: bool,
-    /// Replace existing files, or write the report into a folder that contains other files
+    /// Replace files that have been edited or that `run` has not written, or write the report into a folder that contains other files
     #[arg(long)]
     pub(crate) force: bool,
+    #[command(flatten)]
+    values: ValuesArgument,
 }
 
 /// What fails a run besides its expectations.
@@ -252,6 +257,8 @@ pub(crate) struct WhyArguments {
     /// Skip the extra runs that find out whether a tie decided the outcome
     #[arg(long)]
     pub(crate) no_tie_check: bool,
+    #[command(flatten)]
+    values: ValuesArgument,
 }
 
 impl WhyArguments {
@@ -293,6 +300,8 @@ pub(crate) struct TestArguments {
     /// Also fail for this, although all expectations hold
     #[arg(long, value_name = "WHAT", value_enum)]
     pub(crate) fail_on: Option<RunFailOn>,
+    #[command(flatten)]
+    values: ValuesArgument,
 }
 
 #[derive(Args, Debug)]
@@ -342,6 +351,8 @@ pub(crate) struct PlanArguments {
     /// Exit with code 1 if there is a finding of this level or worse
     #[arg(long, value_name = "LEVEL", value_enum, default_value_t = FailOn::Problem)]
     pub(crate) fail_on: FailOn,
+    #[command(flatten)]
+    force: ForceArgument,
 }
 
 /// A format of a plan.
@@ -370,27 +381,6 @@ pub(crate) enum FailOn {
     New,
     /// Exit with code 0 whenever a plan could be made
     Never,
-}
-
-#[derive(Args, Debug)]
-pub(crate) struct OpenArguments {
-    /// Scenario file, stack file, name in the library, `reconciliation` for the essay, or - for standard input [default: an empty playground]
-    #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath)]
-    pub(crate) file: Option<String>,
-    /// Read the file as a stack file, even if it is not recognized as one
-    #[arg(long, requires = "file")]
-    pub(crate) stack: bool,
-    #[command(flatten)]
-    pub(crate) ties: TiesArgument,
-    /// Language of the page [default: from the environment variable LANG, or else from the browser]
-    #[arg(long, value_parser = crate::language::parser())]
-    pub(crate) lang: Option<reports::locale::Locale>,
-    /// Port on localhost [default: a free port]
-    #[arg(long, value_name = "N", value_parser = whole_number(1, u16::MAX))]
-    pub(crate) port: Option<u16>,
-    /// Print the URL, and do not open a browser
-    #[arg(long)]
-    pub(crate) no_browser: bool,
 }
 
 #[derive(Args, Debug)]

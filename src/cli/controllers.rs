@@ -5,6 +5,8 @@ mod child;
 #[cfg(unix)]
 mod command;
 #[cfg(unix)]
+mod isolation;
+#[cfg(unix)]
 mod sockets;
 
 use reports::internal::{ControllerDefect, TickEnd, VerdictNotes, time_as_written};
@@ -75,7 +77,11 @@ impl Programs {
 
 #[cfg(unix)]
 fn program(line: &str) -> Result<SharedProgram, CliError> {
-    Ok(SharedProgram(std::sync::Arc::new(command::ShellCommand::new(line))))
+    static CHOSEN: std::sync::OnceLock<isolation::Isolation> = std::sync::OnceLock::new();
+    // The user is asked once for all controllers.
+    let isolation = CHOSEN.get().copied().map_or_else(isolation::Isolation::choose, Ok)?;
+    let isolation = *CHOSEN.get_or_init(|| isolation);
+    Ok(SharedProgram(std::sync::Arc::new(command::ShellCommand::new(line, isolation))))
 }
 
 #[cfg(not(unix))]

@@ -6,7 +6,7 @@ use scenarios::lab::{Exchange, Printed};
 
 use crate::failure::CliError;
 use crate::files::Temporary;
-use crate::signals::{self, Cleanup};
+use crate::signals;
 
 /// Takes the remarks that ask for an editor. Returns the name and the text of each file.
 pub(crate) fn take_requests(exchanges: &mut [Exchange]) -> Vec<(String, String)> {
@@ -55,10 +55,8 @@ fn edit_copy(editor: &str, ending: &str, text: &str) -> io::Result<String> {
     let path = folder.path().join("swarm-sim").with_extension(ending);
     signals::uninterrupted(|| fs::write(&path, text))?;
     let mut words = editor.split_whitespace();
-    let mut child = Command::new(words.next().unwrap_or_default()).args(words).arg(&path).spawn()?;
-    let end_editor = Cleanup::of_child(&child);
-    let status = child.wait()?;
-    end_editor.cancel();
+    let status =
+        crate::children::status(Command::new(words.next().unwrap_or_default()).args(words).arg(&path))?;
     if !status.success() {
         return Err(io::Error::other(format!("it has failed with {status}")));
     }

@@ -4,7 +4,7 @@
 //! and files are written completely or not at all.
 mod advice;
 mod arguments;
-mod child;
+mod children;
 mod commands;
 mod controllers;
 mod editor;
@@ -16,9 +16,9 @@ mod http;
 mod language;
 mod output;
 mod parallel;
-#[cfg(unix)]
-mod process_group;
 mod progress;
+mod random;
+mod secrets;
 mod signals;
 mod source;
 mod terminal;
@@ -27,8 +27,8 @@ mod ties;
 use std::path::Path;
 use std::process::ExitCode;
 
-use clap::FromArgMatches;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
+use clap::{ArgMatches, FromArgMatches};
 
 use crate::arguments::{Arguments, CliCommand};
 use crate::failure::CliError;
@@ -50,6 +50,11 @@ enum ExitStatus {
 }
 
 fn main() -> ExitCode {
+    #[cfg(target_os = "linux")]
+    if let Some(code) = children::supervisor::run_if_called() {
+        return code;
+    }
+
     let result = failure::fail_on_any_panic(run);
     signals::handle_pending();
     result.unwrap_or_else(|failure| {
@@ -60,9 +65,14 @@ fn main() -> ExitCode {
 
 fn run() -> Result<ExitCode, CliError> {
     language::check_messages_if_asked();
+    // Outputs repeat the command line, in errors and in the commands that they suggest.
+    let words: Vec<String> = std::env::args_os().skip(1).map(output::quoted_word).collect();
+    secrets::learn(&words.join(" "));
+
     let matches = help::command().try_get_matches();
-    let arguments = matches.and_then(|mut matches| Arguments::from_arg_matches_mut(&mut matches));
-    let arguments = arguments.map_err(|error| better_error(&error).unwrap_or_else(|| error.exit()))?;
+    let arguments =
+        matches.inspect(set_protections).and_then(|matches| Arguments::from_arg_matches(&matches));
+    let arguments = arguments.map_err(|error| better_error(&error).unwrap_or_else(|| exit_with(&error)))?;
     let outcome = match arguments.command {
         CliCommand::Run(arguments) => commands::run::run(&arguments),
         CliCommand::Test(arguments) => commands::test::run(&arguments),
@@ -90,6 +100,26 @@ fn run() -> Result<ExitCode, CliError> {
         CliCommand::Conform(arguments) => return commands::conform::run(&arguments).map(ExitCode::from),
     };
     Ok(if outcome? == ExitStatus::Passed { ExitCode::SUCCESS } else { ExitCode::from(1) })
+}
+
+/// Tells the writers of outputs which command runs, and what the user has allowed it. No command has to remember that itself.
+fn set_protections(matches: &ArgMatches) {
+    let Some((command, arguments)) = matches.subcommand() else { return };
+    let flag = |name| arguments.try_get_one::<bool>(name).ok().flatten().copied();
+    files::begin_command(command, flag("force"));
+    if flag("values") == Some(true) {
+        masking::reveal();
+    }
+}
+
+/// Lets clap print its message, unless that quotes a secret.
+fn exit_with(error: &clap::Error) -> ! {
+    let message = error.to_string();
+    if error.use_stderr() && secrets::mask(&message) != message {
+        output::print_remark(message.trim_end());
+        signals::exit(2);
+    }
+    error.exit()
 }
 
 /// A better error than clap's for a scenario without a command, and for a command without its scenario.

@@ -1,8 +1,11 @@
 //! Standard output and standard error, with colours on a terminal.
 //!
+//! All that the program prints passes through here, where its secrets are masked.
+//!
 //! `anstream` removes colours in pipes and files, and if `NO_COLOR` is set. If the reader of a pipe has gone, nothing more
 //! is printed, but the command goes on: it still writes its files, and its exit code is still its verdict.
 use std::borrow::Cow;
+use std::ffi::OsString;
 use std::io::{BufWriter, IsTerminal, Write};
 use std::path::Path;
 
@@ -15,6 +18,7 @@ use reports::{Text, Tone};
 use scenarios::limits::Exceeded;
 
 use crate::failure::CliError;
+use crate::secrets::{self, Masked};
 
 /// The width of output that does not go to a terminal. Clap uses the same for its help.
 const WIDTH_DEFAULT: usize = 100;
@@ -40,6 +44,11 @@ pub(crate) fn quoted(path: impl AsRef<Path>) -> String {
     let looks_like_flag = name.starts_with('-') && name != "-";
     let prefix = if looks_like_flag { "./" } else { "" };
     scenarios::shell::quote_for_terminal(&format!("{prefix}{name}"))
+}
+
+/// A word of the command line as the user may have typed it.
+pub(crate) fn quoted_word(word: OsString) -> String {
+    scenarios::shell::quote_for_terminal(&word.to_string_lossy())
 }
 
 /// Prints a text with a colour for each tone.
@@ -82,7 +91,8 @@ fn write_text(out: AutoStream<impl RawStream + AsLockedWrite>, text: &Text) -> s
 fn write_spans(out: &mut impl Write, text: &Text) -> std::io::Result<()> {
     for (tone, part) in text.spans() {
         let style = style(tone);
-        let part = escape_controls(part);
+        let part = secrets::mask(part);
+        let part = escape_controls(&part);
         if style == Style::new() {
             write!(out, "{part}")?;
         } else {
@@ -93,9 +103,12 @@ fn write_spans(out: &mut impl Write, text: &Text) -> std::io::Result<()> {
 }
 
 /// Escapes control characters as JSON does, except line feeds and tabs. They come from input, and a terminal would
-/// take them for commands.
-fn escape_controls(text: &str) -> Cow<'_, str> {
-    let is_escaped = |c: char| c.is_control() && !matches!(c, '\n' | '\t');
+/// take them for commands. That includes those that reverse the direction of the text after them.
+pub(crate) fn escape_controls(text: &str) -> Cow<'_, str> {
+    let is_escaped = |c: char| {
+        c.is_control() && !matches!(c, '\n' | '\t')
+            || matches!(c, '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
+    };
     if !text.contains(is_escaped) {
         return Cow::Borrowed(text);
     }
@@ -103,26 +116,54 @@ fn escape_controls(text: &str) -> Cow<'_, str> {
     Cow::Owned(text.chars().map(escape).collect())
 }
 
-/// Prints a text without changes.
+/// Prints a text without colours or escapes.
 pub(crate) fn print_plain(text: &str) -> Result<(), CliError> {
     stream(|out| out.write_all(text.as_bytes()))
 }
 
-/// Prints what a function writes piece by piece, without changes.
+/// Prints a scenario with the secrets that it needs to run. If it may have any and goes to a file, only its owner can read that.
+pub(crate) fn print_replay(text: &str) -> Result<(), CliError> {
+    if secrets::are_in(text) {
+        protect_standard_output();
+    }
+    let mut stdout = std::io::stdout().lock();
+    let written = stdout.write_all(text.as_bytes()).and_then(|()| stdout.flush());
+    ignore_closed_pipe(written).map_err(CliError::stdout)
+}
+
+/// Lets only its owner read the file that standard output is redirected to, if there is one.
+pub(crate) fn protect_standard_output() {
+    #[cfg(unix)]
+    {
+        use std::os::fd::AsFd;
+        use std::os::unix::fs::PermissionsExt;
+
+        let Ok(file) = std::io::stdout().as_fd().try_clone_to_owned().map(std::fs::File::from) else {
+            return;
+        };
+        if file.metadata().is_ok_and(|data| data.is_file()) {
+            // The file may belong to somebody else, who has then decided about it.
+            let _ = file.set_permissions(std::fs::Permissions::from_mode(0o600));
+        }
+    }
+}
+
+/// Prints what a function writes piece by piece.
 pub(crate) fn stream(content: impl FnOnce(&mut dyn Write) -> std::io::Result<()>) -> Result<(), CliError> {
-    let mut stdout = BufWriter::new(std::io::stdout().lock());
+    let mut stdout = Masked::new(std::io::stdout().lock());
     let written = content(&mut stdout).and_then(|()| stdout.flush());
     ignore_closed_pipe(written).map_err(CliError::stdout)
 }
 
 /// Like [`stream`], to standard error. Write errors are ignored.
 pub(crate) fn stream_aside(content: impl FnOnce(&mut dyn Write) -> std::io::Result<()>) {
-    let _ = content(&mut BufWriter::new(std::io::stderr().lock()));
+    let mut stderr = Masked::new(std::io::stderr().lock());
+    let _ = content(&mut stderr).and_then(|()| stderr.flush());
 }
 
 /// Prints a remark to standard error. Write errors are ignored.
 pub(crate) fn print_remark(remark: &str) {
-    let _ = writeln!(anstream::stderr().lock(), "{}", escape_controls(remark));
+    let _ = writeln!(anstream::stderr().lock(), "{}", escape_controls(&secrets::mask(remark)));
 }
 
 /// Prints an error to standard error. Write errors are ignored.

@@ -36,7 +36,7 @@ use crate::arguments::StackArguments;
 use crate::controllers::Programs;
 use crate::failure::CliError;
 use crate::files::STANDARD_LABEL;
-use crate::{files, output, ties};
+use crate::{files, output, secrets, ties};
 
 /// Reads a file by its absolute path.
 type ReadFile = Arc<dyn Fn(&str) -> Result<Vec<u8>, FileError> + Send + Sync>;
@@ -125,6 +125,7 @@ impl ScenarioSource {
             mark_generated(&mut scenario.setup, self.label.clone(), &[]);
         }
         self.programs.bind(&mut scenario)?;
+        secrets::learn_scenario(&scenario);
         Ok(scenario)
     }
 

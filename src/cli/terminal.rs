@@ -16,6 +16,7 @@ use sim_core::metrics::ObjectIndex;
 use stacks::Client;
 
 use crate::failure::CliError;
+use crate::secrets;
 use crate::{output, signals};
 
 /// The prompt of a line that continues a statement.
@@ -115,6 +116,7 @@ pub(crate) fn show(
     is_typed: bool,
     locale: Locale,
 ) -> Result<(), CliError> {
+    secrets::allow_printed(exchanges);
     let mut text = Text::new();
     for exchange in exchanges {
         if !is_typed || exchanges.len() > 1 {
@@ -130,6 +132,7 @@ pub(crate) fn show(
 
 /// Prints the standard output of lines to standard output, and the rest to standard error.
 pub(crate) fn pass_on(exchanges: &[Exchange], locale: Locale) -> Result<(), CliError> {
+    secrets::allow_printed(exchanges);
     for piece in exchanges.iter().flat_map(|exchange| &exchange.output) {
         let text = reports::shell::printed(piece, locale);
         match matches!(piece, Printed::Out(_)) {

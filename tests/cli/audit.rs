@@ -45,6 +45,7 @@ fn with_file(test: &str, name: &str, text: &str) -> PathBuf {
 
 /// The audit as JSON. Each of its scenarios must show the harm that it expects.
 fn audited(folder: &Path, arguments: &[&str]) -> Value {
+    let _ = fs::remove_dir_all(folder.join("runs"));
     let ran = run(folder, &[&["audit", "--format", "json", "--scenarios", "runs"], arguments].concat());
     let audit: Value = serde_json::from_str(&ran.stdout).unwrap_or_else(|_| panic!("{}", ran.stderr));
     assert_eq!(files(&folder.join("runs")).len(), risks(&audit).len());
@@ -307,10 +308,13 @@ fn scenarios_replace_only_those_of_an_audit() {
         fs::copy(&first, runs.join(copy)).expect("copied");
     }
     assert_eq!(audit().code, 0);
-    assert_eq!(files(&runs), [written, vec!["mine.yaml".to_owned()]].concat());
+    assert_eq!(
+        files(&runs),
+        [written, vec!["77-no-rollback.yaml".to_owned(), "mine.yaml".to_owned()]].concat()
+    );
     fs::write(&first, "notes").expect("written");
     let refused = audit();
-    assert!(refused.code == 2 && refused.stderr.contains("no audit has written it"), "{}", refused.stderr);
+    assert!(refused.code == 2 && refused.stderr.contains("already exists"), "{}", refused.stderr);
     assert_eq!(fs::read_to_string(first).expect("it stays"), "notes");
 }
 

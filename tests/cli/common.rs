@@ -65,6 +65,11 @@ fn command_with(flags: &[&str], folder: &Path, arguments: &[&str]) -> Command {
         .args(words)
         .current_dir(folder)
         .env("SWARM_SIM_CHECK_MESSAGES", "1")
+        // Keys and receipts stay out of the home of whoever runs the tests.
+        .env("XDG_CONFIG_HOME", Path::new(env!("CARGO_TARGET_TMPDIR")).join("configuration"))
+        .env("XDG_DATA_HOME", Path::new(env!("CARGO_TARGET_TMPDIR")).join("data"))
+        // The tests' controllers use only `DOCKER_HOST`.
+        .env("SWARM_SIM_ALLOW_REAL_ENGINE", "1")
         .env_remove("NO_COLOR")
         .env_remove("COLUMNS")
         .env_remove("CARGO")

@@ -37,12 +37,13 @@ esac
 "#;
 
 /// A folder with a docker that describes a cluster.
-struct Stub(PathBuf);
+pub(crate) struct Stub(pub(crate) PathBuf);
 
 impl Stub {
     /// A swarm of one manager, with these objects by their kind.
-    fn new(name: &str, objects: &[(&str, Value)]) -> Self {
+    pub(crate) fn new(name: &str, objects: &[(&str, Value)]) -> Self {
         let stub = Stub(folder(name));
+        let _ = fs::remove_dir_all(stub.configuration());
         fs::create_dir(stub.0.join("objects")).expect("the folder is there");
         let node = json!({
             "ID": "node1",
@@ -78,18 +79,24 @@ impl Stub {
         self.write("info.json", &info.to_string());
     }
 
-    fn write(&self, name: &str, text: &str) {
+    /// Where its user keeps the key of dumps.
+    fn configuration(&self) -> PathBuf {
+        self.0.with_extension("configuration")
+    }
+
+    pub(crate) fn write(&self, name: &str, text: &str) {
         fs::write(self.0.join(name), text).expect("the folder is there");
     }
 
-    fn read(&self, name: &str) -> String {
+    pub(crate) fn read(&self, name: &str) -> String {
         fs::read_to_string(self.0.join(name)).expect("the file is there")
     }
 
-    fn command(&self, line: &str) -> Command {
+    pub(crate) fn command(&self, line: &str) -> Command {
         let mut command = command(&self.0, &line.split(' ').collect::<Vec<_>>());
         command.env("PATH", format!("{}:/usr/bin:/bin", self.0.display()));
         command.env("DOCKER_HOST", format!("unix://{}/none.sock", self.0.display()));
+        command.env("XDG_CONFIG_HOME", self.configuration());
         command.env_remove("SWARM_SIM_DUMP_KEY").env_remove("DOCKER_API_VERSION");
         command
     }

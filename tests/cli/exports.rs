@@ -24,7 +24,7 @@ fn a_trace_viewer_gets_hosts_tasks_and_causes() {
     assert_eq!(ends, [Some(30_000_000)]);
     assert!(of("s").count() >= 7 && of("s").count() == of("f").count());
     let again = run(&folder, &["run", "worker-failure", "--perfetto", "run.json"]);
-    assert_eq!(again.code, 2, "a file is not replaced without --force");
+    assert_eq!(again.code, 0, "its own file is replaced");
 }
 
 #[test]
@@ -43,5 +43,5 @@ fn one_run_gives_both_the_text_and_the_json() {
     assert_eq!(both.stdout, run(&folder, &["run", "worker-failure"]).stdout, "{}", both.stderr);
     let json = fs::read_to_string(folder.join("run.json")).expect("the file is written");
     assert_eq!(json, run(&folder, &["run", "worker-failure", "--format", "json"]).stdout);
-    assert_eq!(run(&folder, &["run", "worker-failure", "--json", "run.json"]).code, 2, "the file exists");
+    assert_eq!(run(&folder, &["run", "worker-failure", "--json", "run.json"]).code, 0, "the file is its own");
 }

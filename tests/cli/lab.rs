@@ -173,7 +173,8 @@ fn nothing_is_written_but_a_saved_session_and_that_replaces_no_file() {
     );
     assert_eq!((done.code, done.stdout.as_str()), (2, "x\n"));
     assert!(
-        done.stderr.contains("/etc/passwd: No such file") && done.stderr.contains("s.yaml already exists")
+        done.stderr.contains("/etc/passwd: No such file")
+            && done.stderr.contains("s.yaml is an input of this command")
     );
     assert_eq!(crate::common::files(&folder), ["s.yaml", "typed.txt"]);
     assert_eq!(fs::read_to_string(folder.join("s.yaml")).expect("it is there"), "mine");

@@ -137,6 +137,32 @@ fn expanded_text_is_weighed() {
 }
 
 #[test]
+fn intervals_users_and_the_length_of_a_run_have_limits() {
+    let traffic = |keys: &str| {
+        errors(&timeline(&[format!(
+            "at: 1s, traffic: {{name: a, to: 'web:80', through: all, for: 5s, {keys}}}"
+        )]))
+    };
+    assert!(traffic("rate: 1/s, check: {every: 999us}").contains("write at least `1ms`"));
+    assert_eq!(traffic("rate: 1/s, check: {every: 1ms}"), "");
+    assert_names(&traffic("users: 100000, think: 1ns"), &limits::REQUESTS_PER_SECOND);
+    assert_eq!(traffic("users: 100000, think: 1s"), "");
+
+    let with = |keys: &str| errors(&format!("name: a\n{keys}\n"));
+    for key in ["interval", "start_interval"] {
+        let health = |interval| {
+            with(&format!("cluster: {{managers: 1}}\nimages: {{app: {{health: {{{key}: {interval}}}}}}}"))
+        };
+        assert!(health("1ns").contains("write at least `1ms`") && health("0s").is_empty(), "{key}");
+    }
+    assert_names(&with("cluster: {managers: 1}\nuntil: 3661d"), &limits::EXACT_RUN_DAYS);
+    let fast =
+        |until| with(&format!("cluster: {{managers: 1, settings: {{fast_forward: true}}}}\nuntil: {until}"));
+    assert_eq!(fast("36600d"), "");
+    assert_names(&fast("36601d"), &limits::RUN_DAYS);
+}
+
+#[test]
 fn traffic_is_limited_by_its_sum() {
     let source = |at: u32, name: &str, load: &str| {
         format!("at: {at}s, traffic: {{name: {name}, to: 'web:80', through: all, {load}}}")
@@ -169,7 +195,7 @@ fn large_numbers_are_refused() {
         assert_names(&refusal(&folder, &format!("{command} --seeds 0..10000000000")), &limits::RUNS);
         assert!(refusal(&folder, &format!("{command} --jobs 65535")).contains("from 1 to 1024"));
     }
-    assert_names(&refusal(&folder, "run worker-failure --check --until 2000000h"), &limits::CHECKED_DAYS);
+    assert_names(&refusal(&folder, "run worker-failure --check --until 101d"), &limits::CHECKED_DAYS);
     assert_names(&errors("{name: s, cluster: {managers: 1001}}"), &limits::MANAGERS);
     let side =
         |first: u32| (first..first + 1500).map(|number| format!("worker-{number},")).collect::<String>();

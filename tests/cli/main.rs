@@ -57,6 +57,8 @@ mod released;
 mod repairs;
 mod request_reasons;
 mod run;
+#[cfg(unix)]
+mod safety;
 mod serve;
 mod serve_certificates;
 mod serve_fields;

@@ -206,7 +206,7 @@ fn scenarios_show_the_findings_and_have_no_secrets() {
     assert!(text.contains("data: damaged") && !text.contains("hunter2"), "{text}");
     change.says("test out", 0, &["PASS s-data-damaged"]);
     change.write("out/01-s-data-damaged.yaml", "name: mine\n");
-    change.says("PLAN --scenarios out", 2, &["no plan has written it"]);
+    change.says("PLAN --scenarios out", 2, &["already exists"]);
 }
 
 #[test]

@@ -32,7 +32,7 @@ fn releases_up_to(last: &'static str) -> impl Iterator<Item = &'static str> {
 }
 
 /// A copy of the stored files of a release, with its library. A release keeps only the files that are new or changed.
-fn stored(release: &'static str, test: &str) -> PathBuf {
+pub(crate) fn stored(release: &'static str, test: &str) -> PathBuf {
     let folder = folder(&format!("released-{release}-{test}"));
     copy(&released("library"), &folder.join("library"));
     for release in releases_up_to(release) {

@@ -172,6 +172,7 @@ fn a_report_of_ours_may_be_written_again() {
             (0, "report written: open report/report.html in a browser\n")
         );
         let mut names = files(&folder.join("report"));
+        assert_eq!(names.remove(0), ".swarm-sim-receipts");
         let is_table =
             |name: &mut String| name == "series.json" || name.ends_with(".csv") && name != "metrics.csv";
         assert_eq!(names.extract_if(.., is_table).count(), 10, "every report has all tables");

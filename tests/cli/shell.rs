@@ -41,7 +41,10 @@ fn bash_completes_commands_options_and_names_of_the_library() {
 fn there_is_a_man_page_for_the_program_and_for_each_command() {
     let folder = folder("man");
     assert_eq!(run(&folder, &["man", "--out", "man/man1"]).code, 0);
-    let page = |name: &str| fs::read_to_string(folder.join("man/man1").join(name)).expect("the page exists");
+    let page = |name: &str| {
+        let text = fs::read_to_string(folder.join("man/man1").join(name)).expect("the page exists");
+        text.rsplit_once(".\\\" swarm-sim receipt").expect("it ends with its receipt").0.to_owned()
+    };
     let (program, commands) = (run(&folder, &["man"]).stdout, commands());
     assert_eq!(program, page("swarm-sim.1"));
     assert!(program.contains("\n.TH SWARM-SIM 1 ") && program.contains(".SH \"EXIT STATUS\""), "{program}");

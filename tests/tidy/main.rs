@@ -6,6 +6,7 @@ mod paths;
 mod released_forms;
 mod reports;
 mod sources;
+mod writers;
 
 use std::path::Path;
 
@@ -18,7 +19,7 @@ type Layers = &'static [&'static [&'static str]];
 
 /// The crates of the workspace.
 const CRATES: Layers = &[
-    &["sim-derive", "docker-api", "shell", "effort", "tidy"],
+    &["sim-derive", "docker-api", "masking", "shell", "effort", "tidy"],
     &["sim-core", "sim-core-tests", "stacks"],
     &["reports", "docker-commands", "kubernetes"],
     &["side-by-side"],

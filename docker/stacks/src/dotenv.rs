@@ -45,6 +45,8 @@ impl<'a> Dotenv<'a> {
     /// If its variables expand to too much text.
     pub fn add(&mut self, contents: &[u8]) -> Result<Option<InvalidLine>, Exceeded> {
         let text = String::from_utf8_lossy(contents).replace("\r\n", "\n");
+        // Old Macs end their lines with a carriage return alone.
+        let text = if text.contains('\n') { text } else { text.replace('\r', "\n") };
         let mut first_invalid = None;
         let mut rest = text.trim_start_matches('\u{feff}').trim_start();
         while !rest.is_empty() {

@@ -26,6 +26,7 @@ mod ports;
 mod preprocessed;
 mod printer;
 mod schema;
+mod secret_errors;
 mod source;
 mod stack;
 #[doc(hidden)]

@@ -97,7 +97,7 @@ limits! {
     ALL_CLIENTS: Count(2_000_000), "number of users and clients of all traffic sources",
         "use a `rate` without `clients`";
     REQUESTS_PER_SECOND: Count(5_000_000), "number of requests in one second",
-        "lower `rate`";
+        "lower `rate`, or let `users` think longer";
     REQUESTS: Count(10_000_000_000), "number of requests in a run", "lower `rate`, or shorten `for`";
     FAST_FORWARD_REQUESTS: Count(1_000_000_000_000), "number of requests in a run with fast-forward",
         "lower `rate`, or shorten `for`";
@@ -108,6 +108,9 @@ limits! {
     RETRIES: Count(20), "number of retries", "use fewer retries";
     NEEDS: Count(100), "number of needs of an image", "list only what the program cannot do without";
     PROGRAM_MEMORY: Bytes(1024 * 1024 * MIB), "size in the `memory` of an image", "check the unit";
+    EXACT_RUN_DAYS: Count(3_660), "number of virtual days of an exact run",
+        "end the run earlier, or set `fast_forward: true` under `cluster.settings`";
+    RUN_DAYS: Count(36_600), "number of virtual days of a run with fast-forward", "end the run earlier, and run it with more seeds";
     CHECKED_DAYS: Count(100), "number of virtual days of an exact run with `--check`",
         "end the run earlier, or leave out `--check`";
     RUNS: Count(1_000_000), "number of runs of `test`, or seeds of `compare`, `survive` or `storm`",

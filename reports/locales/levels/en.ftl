@@ -248,4 +248,8 @@ level-page-finished = You have written a reconciler. Now see Swarm's at work, wi
 level-page-save = Save my progress to a file
 level-page-load = Load progress from a file
 level-page-loaded = Your progress is loaded.
+level-page-kept = { $count ->
+    [one] Level { $levels } keeps the code that you have here, because the file has nothing newer.
+   *[other] Levels { $levels } keep the code that you have here, because the file has nothing newer.
+    }
 level-page-not-progress = That is not a file of saved progress, or it is larger than 1 MiB. Nothing has changed.

@@ -233,4 +233,5 @@ level-page-finished = 리컨사일러를 완성했습니다. 이제 Docker의 �
 level-page-save = 진행 상황을 파일로 저장
 level-page-load = 파일에서 진행 상황 불러오기
 level-page-loaded = 진행 상황을 불러왔습니다.
+level-page-kept = 파일의 코드가 더 새롭지 않아 레벨 { $levels }의 코드는 그대로 두었습니다.
 level-page-not-progress = 저장된 진행 상황 파일이 아니거나 1 MiB보다 큽니다. 아무것도 바뀌지 않았습니다.

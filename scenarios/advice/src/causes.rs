@@ -7,6 +7,7 @@ use scenarios_core::runner::RunOutcome;
 use sim_core::Recording;
 use sim_core::internal::{Counterfactual, FaultKind, Faults, Omitted};
 use sim_core::kernel::SortedSet;
+use sim_core::model::DockerCommand;
 use sim_core::model::Fact;
 
 /// So many runs may lack the same commands and faults at different times, whatever they cost.
@@ -15,7 +16,7 @@ const ALIKE_MIN: u64 = 3;
 /// What a run lacks, without its time.
 #[derive(PartialEq)]
 enum Kind<'a> {
-    Command(&'a str),
+    Command(&'a DockerCommand),
     Fault(&'a FaultKind),
     Other(Omitted),
 }
@@ -60,8 +61,10 @@ pub fn check_causes(
 fn count_alike(without: &[Omitted], tried: &SortedSet<Vec<Omitted>>, recording: &Recording) -> usize {
     let kind = |part: &Omitted| {
         let Omitted::Entry(id) = part else { return Kind::Other(*part) };
-        if let Some(Fact::Command { line, .. }) = recording.fact(*id).map(|record| &record.fact) {
-            return Kind::Command(line);
+        if let Some(Fact::Command { command, .. }) = recording.fact(*id).map(|record| &record.fact)
+            && let Some(command) = recording.census.names().command(*command)
+        {
+            return Kind::Command(command);
         }
         recording.census.faults().get(*id).map_or(Kind::Other(*part), |fault| Kind::Fault(&fault.kind))
     };

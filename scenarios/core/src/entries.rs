@@ -59,7 +59,7 @@ impl WrittenEntry {
         let read = |(index, lines)| {
             let value = file.get_mut("timeline")?.get_mut(index)?;
             let at = SimTime::ZERO + duration(&value.as_object_mut()?.shift_remove("at")?)?;
-            let text = shortened(&edit::yaml::inline(value));
+            let text = shortened(&masking::mask(&edit::yaml::inline(value)));
             let is_fault = !value["fault"].is_null();
             let kind = EntryKind::Timeline;
             let entry = WrittenEntry { kind, index, lines, at, text, is_fault, commands: Vec::new() };

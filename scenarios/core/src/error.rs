@@ -3,8 +3,10 @@
 //! Errors look like those of a compiler: location, problem, the line with a caret, help.
 use std::borrow::Cow;
 use std::fmt;
+use std::sync::Arc;
 
 pub use docker_commands::CommandProblem;
+use masking::{HIDDEN, HIDDEN_LINE, SecretLine, SecretLines};
 use reports::{Text, Tone};
 use sim_core::internal::SortIndirect;
 
@@ -44,11 +46,31 @@ pub struct Location {
     pub width: usize,
     /// The marked bytes of the file: the first, and the one after the last.
     pub(crate) bytes: (usize, usize),
+    /// The text of the file, by which an error decides whether it may show the line.
+    pub(crate) source: FileText,
     /// Only set in the location of an `Expectation`, whose own fields are all public: its newer conditions.
     pub(crate) conditions: Box<[crate::ExtendedCondition]>,
     /// Likewise: the site that it is about.
     pub(crate) site: Option<Box<str>>,
 }
+
+/// A text that all locations in it share. It takes no part in comparisons, and is never printed.
+#[derive(Clone, Default)]
+pub(crate) struct FileText(pub(crate) Option<Arc<str>>);
+
+impl fmt::Debug for FileText {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str("..")
+    }
+}
+
+impl PartialEq for FileText {
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
+}
+
+impl Eq for FileText {}
 
 /// Kinds of objects that have names in a scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -165,12 +187,19 @@ pub enum Problem {
 }
 
 impl ScenarioErrors {
-    /// The errors in the order of the file.
+    /// The errors in the order of the file, without what may be secret.
     #[doc(hidden)]
     pub fn new(mut errors: Vec<ScenarioError>) -> Self {
         assert!(!errors.is_empty(), "there is at least one error");
         errors.sort_indirect_by_key(|error| (error.at.line, error.at.column));
         errors.iter_mut().for_each(ScenarioError::hint_at_lookalikes);
+        for of_one_file in errors.chunk_by_mut(|first, second| first.at.file == second.at.file) {
+            let text = of_one_file.iter().find_map(|error| error.at.source.0.clone()).unwrap_or_default();
+            let lines = SecretLines::of(&text);
+            for error in of_one_file {
+                error.mask(lines.get(error.at.line));
+            }
+        }
         ScenarioErrors(errors)
     }
 
@@ -193,7 +222,8 @@ impl ScenarioErrors {
     /// Names the values of parameters that cause the errors, where these do not name them already.
     #[must_use]
     pub fn caused_by(mut self, sets: &[(String, String)]) -> Self {
-        let values: Vec<String> = sets.iter().map(|(name, value)| format!("{name}={value}")).collect();
+        let values: Vec<String> =
+            sets.iter().map(|(name, value)| format!("{name}={}", masking::mask_value(name, value))).collect();
         for error in self.0.iter_mut().filter(|error| !error.help.contains("--set")) {
             let separator = if error.help.is_empty() { "" } else { "; " };
             error.help.push_str(&format!("{separator}this happens with {}", values.join(", ")));
@@ -226,6 +256,27 @@ pub(crate) fn invisible_character(line: &str) -> Option<String> {
 }
 
 impl ScenarioError {
+    /// Hides its line if that may contain a secret, and the secrets that it quotes.
+    fn mask(&mut self, line: Option<SecretLine<'_>>) {
+        let masked = |text: &str| match &line {
+            Some(line) => line.mask(text),
+            None => masking::without_secrets(text).into_owned(),
+        };
+        let problem = self.problem.to_string();
+        if masked(&problem) != problem {
+            self.problem = Problem::Refused(masked(&problem));
+        }
+        self.help = masked(&self.help);
+        self.at.pointer = masked(&self.at.pointer);
+        // A value from the command line has its flag as the name of its file.
+        self.at.file = masking::without_secrets(&self.at.file).into_owned();
+
+        if line.is_some() || !masking::find(&self.at.excerpt).is_empty() {
+            HIDDEN_LINE.clone_into(&mut self.at.excerpt);
+            (self.at.mark, self.at.width) = (0, HIDDEN.len());
+        }
+    }
+
     /// Adds a hint about invisible characters and typographic quotes in the marked line.
     fn hint_at_lookalikes(&mut self) {
         if let Some(found) = invisible_character(&self.at.excerpt) {

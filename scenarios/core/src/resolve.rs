@@ -51,6 +51,7 @@ use crate::expect::budget::error_budgets;
 use crate::expect::named_times;
 use crate::fault_plan::leader;
 use crate::file::{RatesFile, ScenarioFile, TrafficFile};
+use crate::limits;
 use crate::scenario::{Scenario, ScenarioOptions};
 use crate::source::SourceText;
 use crate::{Expectation, When, parse};
@@ -142,6 +143,9 @@ pub(crate) fn resolve(
     if matches!(scripts, Scripts::Played { .. }) {
         check_times(&mut reader, until, &timeline.times, &expectations);
     }
+    let end_in_file = file.until.as_ref().filter(|_| options.until.is_none());
+    let at = end_in_file.map_or_else(|| source.whole(), |until| reader.place(until.at, "until"));
+    check_length(&mut reader, options.until.unwrap_or(until), at);
     load::check(&mut reader, &timeline, options.until.unwrap_or(until));
     if !reader.errors.is_empty() {
         return Err(ScenarioErrors::new(reader.errors));
@@ -246,7 +250,7 @@ pub(crate) fn fault(
     leader: Option<HostId>,
 ) -> Result<ResolvedFaults, ScenarioErrors> {
     let text = format!("{{ {text} }}");
-    let source = SourceText::new("fault", &text);
+    let source = SourceText::typed("fault", &text);
     let file = parse::table(&text, &source)?;
     let mut reader = Reader::new(&source);
     reader.extensions.networking.clone_from(&setup.extensions().networking);
@@ -274,7 +278,7 @@ pub(crate) fn traffic(
     service_called: impl Fn(&str, Option<&str>) -> Option<String>,
 ) -> Result<(Traffic, Extensions), ScenarioErrors> {
     let text = format!("{{ {text} }}");
-    let source = SourceText::new("traffic", &text);
+    let source = SourceText::typed("traffic", &text);
     let file = parse::table::<TrafficFile>(&text, &source)?;
     let mut reader = Reader::new(&source);
     reader.extensions.proxies.clone_from(&setup.extensions().proxies);
@@ -305,6 +309,16 @@ pub(crate) fn traffic(
     load::check(&mut reader, &alone, SimTime::FAR_FUTURE);
     let extensions = std::mem::take(&mut reader.extensions);
     reader.finish((traffic, extensions))
+}
+
+/// Refuses a run that would take hours even if nothing happened in it.
+fn check_length(reader: &mut Reader<'_>, until: SimTime, at: crate::error::Location) {
+    const NANOS_PER_DAY: u64 = 86_400_000_000_000;
+    let limit =
+        if reader.extensions.fast_forward.is_some() { &limits::RUN_DAYS } else { &limits::EXACT_RUN_DAYS };
+    if let Err(exceeded) = limit.check(until.as_nanos().div_ceil(NANOS_PER_DAY)) {
+        reader.exceed(at, exceeded);
+    }
 }
 
 /// Reports everything that happens after the end of the run.

@@ -3,9 +3,11 @@ use std::collections::BTreeMap;
 
 use reports::ScenarioInfo;
 use sim_core::kernel::SimTime;
+use sim_core::kernel::SortedSet;
 use sim_core::model::setup::{Stimulus, TimelineEntry};
 use sim_core::model::{CommandId, DockerCommand, Setup};
 
+use crate::declared::Declared;
 use crate::error::Location;
 use crate::expect::{ContainerCount, ExpectationSubject, ExtendedCondition, Objective, When};
 
@@ -128,8 +130,66 @@ pub fn describe(scenario: &Scenario, label: &str) -> ScenarioInfo {
         about: scenario.about.clone(),
         file: label.to_owned(),
         seed: scenario.seed,
-        params: scenario.parameters.clone().into_iter().collect(),
+        params: displayed_parameters(scenario),
         command_names: names.flat_map(|(name, ids)| ids.iter().map(|id| (*id, name.clone()))).collect(),
+    }
+}
+
+/// The parameters of a scenario. One is masked if its name or its use in a command shows that it may be secret.
+fn displayed_parameters(scenario: &Scenario) -> Vec<(String, String)> {
+    let mut secrets = Vec::new();
+    if !scenario.parameters.is_empty() {
+        for line in scenario.typed_lines() {
+            secrets.extend(masking::find(line).into_iter().map(|secret| &line[secret.value]));
+        }
+    }
+
+    let file = Declared::of(&scenario.setup).and_then(|declared| declared.source.as_ref());
+    let text = file.map_or("", |file| file.text());
+    let mut displayed = Vec::new();
+    for (name, value) in &scenario.parameters {
+        let is_used_as_secret = secrets.contains(&value.as_str()) || masking::is_secret_parameter(text, name);
+        let is_hidden = is_used_as_secret && !masking::is_revealed();
+        let shown = if is_hidden { masking::HIDDEN.into() } else { masking::mask_value(name, value) };
+        displayed.push((name.clone(), shown.into_owned()));
+    }
+    displayed
+}
+
+impl Scenario {
+    /// Its docker commands and scripts with the values of its parameters, and with their secrets.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn typed_lines(&self) -> Vec<&str> {
+        let session = self.setup.extensions().shell.as_ref();
+        let of_scripts: SortedSet<usize> =
+            session.iter().flat_map(|session| &session.source.entries).copied().collect();
+        let mut lines =
+            self.lines_of((0..self.setup.timeline.len()).filter(|index| !of_scripts.contains(index)));
+        lines.extend(
+            session.iter().flat_map(|session| &session.source.scripts).map(|(_, _, script)| script.as_str()),
+        );
+        lines
+    }
+
+    /// The docker commands that its scripts have run, with their secrets.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn expanded_lines(&self) -> Vec<&str> {
+        let session = self.setup.extensions().shell.as_ref();
+        self.lines_of(session.iter().flat_map(|session| &session.source.entries).copied())
+    }
+
+    fn lines_of(&self, entries: impl Iterator<Item = usize>) -> Vec<&str> {
+        let mut lines = Vec::new();
+        for entry in entries.filter_map(|index| self.setup.timeline.get(index)) {
+            if let Stimulus::Commands { commands, .. } = &entry.stimulus {
+                lines.extend(commands.iter().map(|command| &*command.line));
+            }
+        }
+        // An entry with `every` repeats its lines.
+        lines.dedup();
+        lines
     }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! Every value gets a place while the file is read. So creating a place only costs as much as the shown part of a line:
 //! a file with one long line is read as fast as any other.
-use crate::error::Location;
+use crate::error::{FileText, Location};
 use crate::source_file::{SourceFile, TextPosition};
 use crate::yaml::YamlPosition;
 
@@ -12,15 +12,21 @@ const EXCERPT_MAX: usize = 110;
 const CONTEXT: usize = 40;
 
 /// A scenario file, without a byte order mark.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub struct SourceText<'a> {
     name: &'a str,
     text: &'a str,
+    shared: FileText,
 }
 
 impl<'a> SourceText<'a> {
     pub fn new(name: &'a str, text: &'a str) -> Self {
-        SourceText { name, text }
+        SourceText { name, text, shared: FileText(Some(text.into())) }
+    }
+
+    /// A value that was typed as the argument of a flag or a command. Nothing in it can have come from another kind of file.
+    pub(crate) fn typed(name: &'a str, text: &'a str) -> Self {
+        SourceText { name, text, shared: FileText(None) }
     }
 
     /// The file as a whole.
@@ -29,7 +35,7 @@ impl<'a> SourceText<'a> {
     }
 
     /// A copy to keep.
-    pub(crate) fn to_file(self) -> SourceFile {
+    pub(crate) fn to_file(&self) -> SourceFile {
         SourceFile::new(self.name.to_owned(), self.text, TextPosition::Whole)
     }
 
@@ -135,6 +141,7 @@ impl<'a> SourceText<'a> {
             mark: left.len() + before.chars().count(),
             width: width.max(1),
             bytes: (start, end),
+            source: self.shared.clone(),
             conditions: Box::default(),
             site: None,
         }

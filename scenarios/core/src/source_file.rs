@@ -44,6 +44,10 @@ impl SourceFile {
         SourceFile { name, text, position, root: OnceLock::new() }
     }
 
+    pub(crate) fn text(&self) -> &str {
+        &self.text
+    }
+
     /// The top of the text.
     pub(crate) fn root(&self) -> SourceValue<'_> {
         let node = self.root.get_or_init(|| yaml::load(&self.text).unwrap_or_default());

@@ -4,7 +4,7 @@
 use sim_core::internal::FailureScope;
 
 /// Stands for a value, or a part of one, that may be secret.
-pub const HIDDEN: &str = "(hidden)";
+pub use masking::HIDDEN;
 
 /// What an error says, whichever engine has worded it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -4,7 +4,6 @@
 //! (`conceal`), `import` removes the same values (`remove`), and plans print what is `readable` of them.
 mod arguments;
 mod conceal;
-mod errors;
 mod masked;
 mod places;
 pub(crate) mod proxies;
@@ -15,7 +14,6 @@ mod wrapped;
 use std::fmt;
 
 pub use self::conceal::{Addresses, CONFIG, conceal};
-pub use self::errors::{conceal_error, secret_lines};
 pub use self::masked::MaskedError;
 pub use self::places::{Kind, Place, visit_dump, visit_objects, visit_service};
 pub use self::proxies::is_readable_label;

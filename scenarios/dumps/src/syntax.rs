@@ -7,8 +7,6 @@ use super::{DumpError, DumpFile};
 /// How a dump is made.
 pub(super) const HOW_TO: &str =
     "a dump is the output of `docker node inspect`, `docker service inspect` and the like";
-/// The number of characters of a foreign line that an error quotes.
-const QUOTE_MAX: usize = 60;
 
 /// The documents of a file; at least one.
 pub(super) fn documents(file: &DumpFile) -> Result<Vec<Value>, DumpError> {
@@ -107,14 +105,14 @@ fn explain(document: &str, error: &serde_json::Error) -> (String, &'static str) 
         let help = "use `inspect` instead of `ls`, such as `docker node inspect $(docker node ls -q)`; `swarm-sim doctor` reads tables too";
         return ("this is a table, not JSON".to_owned(), help);
     }
-    // The strings of a dump may be secret, so the quotation ends before the first one.
+    // What precedes the first string or object of the line.
     let foreign = line.split(['"', '\'', '{']).next().unwrap_or_default().trim_end_matches(['[', ' ']);
-    let foreign: String = foreign.chars().filter(|c| !c.is_control()).take(QUOTE_MAX).collect();
     if foreign.starts_with("```") {
         ("this is a Markdown code fence, not JSON".to_owned(), "remove the lines that begin with ```")
     } else if foreign.contains(char::is_alphabetic) {
         let help = "remove this text. Login banners, `sudo` prompts and warnings get into a dump with `ssh -t` or `2>&1`";
-        (format!("this is not JSON: `{foreign}`"), help)
+        // It is not quoted, because the file may be one with passwords.
+        ("this line is not JSON".to_owned(), help)
     } else {
         (format!("this is not JSON, at column {}", error.column()), HOW_TO)
     }

@@ -3,6 +3,8 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum, ValueHint};
 
+use super::ForceArgument;
+
 use super::{StackArguments, job_count};
 
 #[derive(Args, Debug)]
@@ -30,6 +32,8 @@ pub(crate) struct AuditArguments {
     /// Number of parallel runs [default: number of CPUs]
     #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
+    #[command(flatten)]
+    force: ForceArgument,
 }
 
 /// A format of an audit.

@@ -3,6 +3,8 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum, ValueHint};
 
+use super::ForceArgument;
+
 #[derive(Args, Debug)]
 pub(crate) struct DumpArguments {
     /// Write the dump to this file, which only you may read [default: standard output]
@@ -10,6 +12,8 @@ pub(crate) struct DumpArguments {
     pub(crate) output: Option<PathBuf>,
     #[command(flatten)]
     pub(crate) engine: EngineArguments,
+    #[command(flatten)]
+    force: ForceArgument,
 }
 
 #[derive(Args, Debug)]

@@ -3,6 +3,10 @@ use std::ops::Range;
 use std::path::PathBuf;
 
 use clap::{Args, ValueHint};
+
+use super::ForceArgument;
+
+use super::ValuesArgument;
 use sim_core::kernel::SimTime;
 use sim_core::kernel::random::seed_range;
 use sweeps::Varied;
@@ -61,11 +65,13 @@ pub(crate) struct SweepArguments {
     /// Fail if an input had no effect, or an expectation passed without evidence
     #[arg(long, conflicts_with_all = ["plan", "shard"])]
     pub(crate) strict: bool,
-    /// Use the output folder even if it contains other files. The results of another sweep there are replaced
+    /// Use the output folder even if it contains other or edited files. The results of another sweep there are replaced
     #[arg(long)]
     pub(crate) force: bool,
     #[command(flatten)]
     pub(crate) failures: FailureArguments,
+    #[command(flatten)]
+    values: ValuesArgument,
 }
 
 #[derive(Args, Debug)]
@@ -100,6 +106,8 @@ pub(crate) struct CompareArguments {
     pub(crate) strict: bool,
     #[command(flatten)]
     pub(crate) failures: FailureArguments,
+    #[command(flatten)]
+    values: ValuesArgument,
 }
 
 #[derive(Args, Debug)]
@@ -139,9 +147,8 @@ pub(crate) struct SurviveArguments {
     /// Number of parallel runs [default: number of CPUs]
     #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
-    /// Replace an existing file
-    #[arg(long)]
-    pub(crate) force: bool,
+    #[command(flatten)]
+    force: ForceArgument,
 }
 
 #[derive(Args, Debug)]
@@ -178,6 +185,8 @@ pub(crate) struct SizeArguments {
     /// Number of parallel runs [default: number of CPUs]
     #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
+    #[command(flatten)]
+    force: ForceArgument,
 }
 
 /// Parses a percentage into a fraction.

@@ -2,6 +2,8 @@
 use std::path::PathBuf;
 
 use clap::{Args, ValueHint};
+
+use super::ForceArgument;
 use clap_complete::Shell;
 
 #[derive(Args, Debug)]
@@ -18,4 +20,6 @@ pub(crate) struct ManArguments {
     /// Write the pages of swarm-sim and of all its commands to this folder
     #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", conflicts_with = "command")]
     pub(crate) out: Option<PathBuf>,
+    #[command(flatten)]
+    force: ForceArgument,
 }

@@ -23,7 +23,7 @@ pub(crate) struct ShellArguments {
     pub(crate) save: Option<PathBuf>,
     /// Replace an existing file
     #[arg(long)]
-    pub(crate) force: bool,
+    force: bool,
     /// Print each line with its prompt, and all output to standard output, as a terminal shows them
     #[arg(long)]
     pub(crate) echo: bool,

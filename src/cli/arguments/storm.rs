@@ -4,6 +4,10 @@ use std::path::PathBuf;
 
 use clap::{Args, ValueEnum, ValueHint};
 
+use super::ValuesArgument;
+
+use super::ForceArgument;
+
 use super::{ControllerArguments, Format, StackArguments, job_count, limited_seeds, whole_number};
 
 #[derive(Args, Debug)]
@@ -37,6 +41,10 @@ pub(crate) struct StormArguments {
     /// Leave out the stack, jobs, secrets, networks and registry faults, as version 0.1.0 did
     #[arg(long, conflicts_with = "compose_file", help_heading = WITHOUT_FILE)]
     pub(crate) basic: bool,
+    #[command(flatten)]
+    force: ForceArgument,
+    #[command(flatten)]
+    values: ValuesArgument,
 }
 
 const WITHOUT_FILE: &str = "Without a file";

@@ -10,10 +10,11 @@ use sim_core::kernel::SortedMap;
 use stacks::{Client, StackFile};
 use viewer::RunSource;
 
-use super::scenario_folder;
+use super::scenario_folder::ScenarioFolder;
 use crate::arguments::{AuditArguments, AuditFailOn, AuditFormat};
 use crate::failure::{CliError, catch_bug};
 use crate::files::{self, label, read_input};
+use crate::files::{Content, InputPaths};
 use crate::source::names::{self, NamedStack};
 use crate::source::{
     LoadedStack, Loader, ServiceNames, check_not_pasted, parse_dump, parse_with_engine, refusal,
@@ -29,6 +30,7 @@ pub(crate) fn run(arguments: &AuditArguments) -> Result<ExitStatus, CliError> {
     let named = names::stacks(&arguments.stacks.compose_file, &arguments.files, None)?;
     let loader = Loader::new(&arguments.stacks, &named, &[])?;
     let files = read(&named)?;
+    let inputs = InputPaths::new(named.iter().flat_map(|stack| &stack.files));
     let mut options = AuditOptions::default();
     options.cluster = Some(arguments.stacks.nodes.flags());
     options.images.clone_from(&loader.images);
@@ -62,15 +64,20 @@ pub(crate) fn run(arguments: &AuditArguments) -> Result<ExitStatus, CliError> {
     };
     let result = parallel::run(arguments.jobs, &bar, || catch_bug("the files of the audit", work));
     let (audit, runs) = result?.map_err(refusal)?;
-    if let Some(folder) = &arguments.scenarios {
+    if let Some(path) = &arguments.scenarios {
         let files: Vec<_> = audit.risks.iter().map(|risk| (&*risk.file_name, &*risk.scenario)).collect();
-        scenario_folder::write(folder, ("audit", Audit::SCENARIO_MARK), &files)?;
+        ScenarioFolder { path, inputs, mark: Audit::SCENARIO_MARK, content: Content::Public }
+            .stage(&files)?
+            .commit()?;
     }
     match arguments.format {
         AuditFormat::Text => output::print(&audit.to_text(arguments.details))?,
         AuditFormat::Markdown => output::print_plain(&audit.to_markdown())?,
         AuditFormat::Json => output::print_plain(&format!("{:#}\n", audit.to_json()))?,
-        AuditFormat::Html => output::print_plain(&audit.to_html(&runs))?,
+        AuditFormat::Html => {
+            crate::secrets::allow(viewer::internal::PAGE);
+            output::print_plain(&audit.to_html(&runs))?;
+        }
     }
     let fails = |risk: &Risk| match arguments.fail_on {
         AuditFailOn::Warning => risk.level >= Level::Warning,

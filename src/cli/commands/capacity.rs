@@ -12,7 +12,7 @@ use sweeps::internal::{WITNESS_MARK, Witnesses, site_sentences};
 
 use super::scenario_folder;
 use crate::failure::CliError;
-use crate::files::Transaction;
+use crate::files::{Content, InputPaths, Transaction};
 use crate::output::{self, quoted};
 use crate::source::ScenarioSource;
 
@@ -67,11 +67,12 @@ pub(super) fn print_json(mut answer: Value, setup: &Setup, assumptions: &[String
 }
 
 /// Prepares the files of the witnesses that there are. The caller commits them.
-pub(super) fn stage(folder: &Path, command: &str, witnesses: &Witnesses) -> Result<Transaction, CliError> {
+pub(super) fn stage(path: &Path, inputs: InputPaths, witnesses: &Witnesses) -> Result<Transaction, CliError> {
     let all = [(HOLDS, &witnesses.holds), (FAILS, &witnesses.fails)];
     let files: Vec<(&str, &str)> =
         all.iter().filter_map(|(name, text)| Some((*name, text.as_deref()?))).collect();
-    scenario_folder::stage(folder, (command, WITNESS_MARK), &files)
+    scenario_folder::ScenarioFolder { path, inputs, mark: WITNESS_MARK, content: Content::Replay }
+        .stage(&files)
 }
 
 /// Says how to run the witnesses that were written to a folder.

@@ -6,6 +6,7 @@ use std::path::Path;
 use std::process::Command;
 
 use crate::arguments::ConformArguments;
+use crate::children;
 use crate::failure::CliError;
 
 const PROGRAM: &str = "swarm-sim-conform";
@@ -20,7 +21,7 @@ pub(crate) fn run(arguments: &ConformArguments) -> Result<u8, CliError> {
         let help = "build it with `cargo build --release`, or install the package `conformance`";
         return Err(CliError::refused(format!("cannot find {PROGRAM} next to swarm-sim"), help));
     }
-    let status = Command::new(&program).args(&arguments.arguments).status();
+    let status = children::status(Command::new(&program).args(&arguments.arguments));
     let status = status.map_err(|error| CliError::file(&program, "start", error))?;
     // Without an exit code, a signal ended it, such as Ctrl-C.
     Ok(status.code().and_then(|code| u8::try_from(code).ok()).unwrap_or(130))
@@ -40,6 +41,7 @@ fn build(main_program: &Path) -> Result<(), CliError> {
         .arg(target)
         .arg("--profile")
         .arg(profile);
-    let status = build.status().map_err(|error| CliError::file(Path::new(&cargo), "start", error))?;
+    let status =
+        children::status(&mut build).map_err(|error| CliError::file(Path::new(&cargo), "start", error))?;
     if status.success() { Ok(()) } else { Err(CliError::refused(format!("building {PROGRAM} failed"), "")) }
 }

@@ -17,7 +17,7 @@ use tokio_rustls::rustls::{ClientConnection, StreamOwned};
 use super::serve::tls;
 use crate::arguments::ControlArguments;
 use crate::failure::CliError;
-use crate::files::{check_output_file, write};
+use crate::files::{Output, check_output_file, write};
 use crate::progress::{self, RunBar};
 use crate::{ExitStatus, language, output};
 
@@ -31,6 +31,7 @@ pub(crate) fn run(arguments: &ControlArguments) -> Result<ExitStatus, CliError> 
         ["save", file] | ["save", "--force", file] | ["save", file, "--force"] => {
             return save(file, words.len() > 2);
         }
+        ["save"] => return output::print_replay(&ask("save")?).map(|()| ExitStatus::Passed),
         ["run", span] if std::io::stderr().is_terminal() => Answer::Text(run_with_progress(span)?),
         // A command in one word is a whole line already.
         ["docker", _, _, ..] | ["on", _, "docker", _, _, ..] => control(&docker_line(&words)?)?,
@@ -42,7 +43,7 @@ pub(crate) fn run(arguments: &ControlArguments) -> Result<ExitStatus, CliError> 
         _ => progress::during("waiting for the cluster", || control(&words.join(" ")))?,
     };
     match answer {
-        Answer::Text(text) => output::print_plain(&text).map(|()| ExitStatus::Passed),
+        Answer::Text(text) => print_answer(&text).map(|()| ExitStatus::Passed),
         Answer::Shell(result) => print_shell(&result),
     }
 }
@@ -56,7 +57,7 @@ enum Answer {
 
 fn print_shell(result: &Value) -> Result<ExitStatus, CliError> {
     for piece in result["output"].as_array().into_iter().flatten() {
-        output::print_plain(piece["stdout"].as_str().unwrap_or_default())?;
+        print_answer(piece["stdout"].as_str().unwrap_or_default())?;
         if let Some(text) = piece["stderr"].as_str() {
             let mut aside = reports::Text::new();
             aside.plain(text);
@@ -72,11 +73,17 @@ fn print_shell(result: &Value) -> Result<ExitStatus, CliError> {
     Ok(if result["exit"] == 0 { ExitStatus::Passed } else { ExitStatus::Failed })
 }
 
+/// Prints what the user has asked the served cluster for, even if it repeats a secret of the command line.
+fn print_answer(text: &str) -> Result<(), CliError> {
+    crate::secrets::allow(text);
+    output::print_plain(text)
+}
+
 fn save(file: &str, is_forced: bool) -> Result<ExitStatus, CliError> {
-    let path = Path::new(file);
-    check_output_file(path, "", is_forced)?;
+    let output = Output::work(Path::new(file)).forced(is_forced);
+    check_output_file(&output, "")?;
     let text = ask("save")?;
-    write(path, &text)?;
+    write(output, &text)?;
     output::print_remark(&match SCENARIO_FILE.check(text.len() as u64) {
         Ok(_) => format!("`swarm-sim run {}` repeats this session", output::quoted(file)),
         Err(exceeded) => format!("the session is saved, but `swarm-sim run` will refuse it: {exceeded}"),
@@ -150,19 +157,24 @@ fn control(line: &str) -> Result<Answer, CliError> {
 
 /// Sends a method and a path with headers and a body. Returns the body of the response, and whether it is JSON.
 fn request(route: &str, headers: &str, body: &str) -> Result<(String, bool), CliError> {
+    let host = std::env::var("DOCKER_HOST").unwrap_or_default();
+    // As for docker, a TCP address can end in a path, which is the token of `serve`.
+    let base_path = host.strip_prefix("tcp://").and_then(|tcp| tcp.find('/').map(|slash| &tcp[slash..]));
+    let address = host.strip_suffix(base_path.unwrap_or_default()).unwrap_or(&host);
+    let route = route.replacen(' ', &format!(" {}", base_path.unwrap_or_default().trim_end_matches('/')), 1);
+
     let length = body.len();
     let request = format!(
         "{route} HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n{headers}Content-Length: {length}\r\n\r\n{body}"
     );
-    let address = std::env::var("DOCKER_HOST").unwrap_or_default();
-    let answer = send(&address, &request)?;
+    let answer = send(address, &request)?;
     let (head, body) = answer.split_once("\r\n\r\n").unwrap_or((&answer, ""));
     match head.split(' ').nth(1) {
         Some("200") => {
             Ok((body.to_owned(), head.lines().any(|line| line == "content-type: application/json")))
         }
         Some("500") => Err(CliError::Bug { help: format!("the served cluster reports: {body}") }),
-        Some("400" | "413") => {
+        Some("400" | "403" | "413") => {
             let (problem, help) = body.split_once('\n').unwrap_or((body, ""));
             Err(CliError::refused(problem, help))
         }

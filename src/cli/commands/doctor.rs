@@ -44,7 +44,8 @@ pub(crate) fn run(arguments: &DoctorArguments) -> Result<ExitStatus, CliError> {
         let contents =
             match files.pop().filter(|file| files.is_empty() && plans::dump::is_concealed(&file.contents)) {
                 Some(file) => file.contents,
-                None => plans::dump::conceal(dump, &dump::digests()?).into_bytes(),
+                // Nothing is compared with these digests, so nobody needs their key.
+                None => plans::dump::conceal(dump, &dump::digests(&crate::random::token()?)?).into_bytes(),
             };
         let input = Input::of_dump(DumpFile { name: "cluster.yaml".to_owned(), contents }, None)?;
         open::show(

@@ -4,12 +4,13 @@ mod client;
 mod commands;
 mod connection;
 mod failure;
+pub(super) mod key;
 mod parts;
 mod reader;
 
 use std::path::Path;
 
-use plans::dump::{Digests, KEY_VARIABLE};
+use plans::dump::{Digests, is_concealed};
 use plans::internal::{Checkup, conceal_with_engine};
 use scenarios::dump::Dump;
 use scenarios::dump::internal::{LocalEngine, Part};
@@ -19,12 +20,14 @@ use scenarios::limits;
 use self::client::Docker;
 use crate::arguments::{DumpArguments, EngineArguments};
 use crate::failure::CliError;
-use crate::files::{NewFile, STANDARD};
+use crate::files::{self, Output, STANDARD};
 use crate::{ExitStatus, output, progress};
 
 pub(crate) fn run(arguments: &DumpArguments) -> Result<ExitStatus, CliError> {
-    let digests = digests()?;
-    let mut file = NewFile::create_private(arguments.output.as_deref().unwrap_or(Path::new(STANDARD)))?;
+    let path = arguments.output.as_deref().unwrap_or(Path::new(STANDARD));
+    let file = Output::dump(path).recognized(is_concealed(files::head(path).as_bytes()));
+    files::check_output_file(&file, "")?;
+    let digests = digests(&key::for_new_dump()?)?;
     let (dump, engine) = ask(&arguments.engine)?;
     if let Some((part, reason)) = engine.gaps().find(|(part, _)| part.is_essential()) {
         let problem = if part == Part::Engine {
@@ -48,8 +51,7 @@ pub(crate) fn run(arguments: &DumpArguments) -> Result<ExitStatus, CliError> {
     dump.remarks.iter().for_each(|remark| output::print_remark(remark));
     let text = progress::during("computing digests", || conceal_with_engine(dump, &engine, &digests));
     limits::DUMP_FILES.check(text.len() as u64)?;
-    file.write(&text);
-    file.finish()?;
+    files::write(file, &text)?;
     Ok(ExitStatus::Passed)
 }
 
@@ -61,13 +63,8 @@ pub(super) fn ask(arguments: &EngineArguments) -> Result<(Dump, LocalEngine), Cl
     cluster
 }
 
-pub(super) fn digests() -> Result<Digests, CliError> {
-    let key = std::env::var_os(KEY_VARIABLE).map(|key| key.into_string().ok().filter(|key| !key.is_empty()));
-    if key == Some(None) {
-        let help = "set it to a long random text, or unset it for a dump without a key";
-        return Err(CliError::refused(format!("{KEY_VARIABLE} is empty or not Unicode"), help));
-    }
-    Digests::with_new_salt(key.flatten().as_deref()).ok_or_else(|| {
+pub(super) fn digests(key: &str) -> Result<Digests, CliError> {
+    Digests::with_new_salt(Some(key)).ok_or_else(|| {
         CliError::refused("the system has no random numbers for a salt", "make the dump on another machine")
     })
 }

@@ -1,16 +1,13 @@
 //! `swarm-sim plan --fix`: writes the advice of a plan into the stack files.
-use std::fs::File;
-use std::io::{self, Seek, Write};
 use std::path::Path;
 
 use plans::{FixedFiles, PlanOptions, PlanReport, Question};
-use scenarios::limits;
 use stacks::StackFile;
 
 use super::plan::guarded;
 use crate::failure::CliError;
-use crate::files::{STANDARD, Transaction, is_same_file, read_regular};
-use crate::{output, progress, signals};
+use crate::files::{Edit, STANDARD, Transaction, edit_in_place, is_same_file};
+use crate::{output, progress};
 
 /// Refuses what cannot be edited, before anything is read.
 pub(crate) fn check<'a>(names: impl IntoIterator<Item = &'a String>) -> Result<(), CliError> {
@@ -44,11 +41,6 @@ pub(crate) struct Fix {
     remarks: Vec<String>,
 }
 
-struct Edit {
-    old: StackFile,
-    new_contents: Vec<u8>,
-}
-
 impl Fix {
     /// Tries the advice for each stack.
     pub(crate) fn find(stacks: &[(Question<'_>, PlanOptions)]) -> Result<Self, CliError> {
@@ -73,8 +65,9 @@ impl Fix {
                     ));
                 } else {
                     fix.remarks.push(format!("Changed {}:", old.name));
-                    if !fix.edits.iter().any(|edit| is_same(&edit.old, old)) {
-                        fix.edits.push(Edit { old: old.clone(), new_contents: new.contents.clone() });
+                    if !fix.edits.iter().any(|edit| is_same_file(&edit.path, old.name.as_ref())) {
+                        let path = old.name.clone().into();
+                        fix.edits.push(Edit { path, old: old.contents.clone(), new: new.contents.clone() });
                     }
                     files = &fixed.files;
                 }
@@ -87,11 +80,7 @@ impl Fix {
 
     /// Writes all edits and the other outputs of the command, or none of them, and says what has changed.
     pub(crate) fn commit_with(&self, other_outputs: Transaction) -> Result<(), CliError> {
-        let mut files = self.edits.iter().map(|edit| open(&edit.old)).collect::<Result<Vec<_>, _>>()?;
-        signals::uninterrupted(|| {
-            let written = overwrite(&mut files, &self.edits).and_then(|()| other_outputs.commit());
-            written.inspect_err(|_| restore(&mut files, &self.edits))
-        })?;
+        edit_in_place(&self.edits, other_outputs)?;
         self.remarks.iter().for_each(|line| output::print_remark(line));
         Ok(())
     }
@@ -111,56 +100,4 @@ pub(crate) fn list_unwritten(report: &PlanReport, before: &[StackFile], after: &
 
 fn is_same(file: &StackFile, other: &StackFile) -> bool {
     is_same_file(Path::new(&file.name), Path::new(&other.name))
-}
-
-/// Writes in place, which keeps owners, links and extended attributes.
-fn overwrite(files: &mut [File], edits: &[Edit]) -> Result<(), CliError> {
-    let failure = |edit: &Edit, error| CliError::file(Path::new(&edit.old.name), "write", error);
-    // Empty lines take the room first, so that a full disk never meets a half-written text.
-    for (file, edit) in files.iter_mut().zip(edits) {
-        let mut padded = edit.old.contents.clone();
-        padded.resize(padded.len().max(edit.new_contents.len()), b'\n');
-        set_text(file, &padded).map_err(|error| failure(edit, error))?;
-    }
-    for (file, edit) in files.iter_mut().zip(edits) {
-        set_text(file, &edit.new_contents).map_err(|error| failure(edit, error))?;
-    }
-    Ok(())
-}
-
-/// Gives all files their old text back.
-fn restore(files: &mut [File], edits: &[Edit]) {
-    for (file, Edit { old, .. }) in files.iter_mut().zip(edits) {
-        if set_text(file, &old.contents).is_err()
-            && std::fs::read(&old.name).ok().as_ref() != Some(&old.contents)
-        {
-            output::print_remark(&format!("{} could not be restored: check it", old.name));
-        }
-    }
-}
-
-/// Opens a stack file for writing, unless it has changed since it was read.
-fn open(old: &StackFile) -> Result<File, CliError> {
-    let path = Path::new(&old.name);
-    let now = read_regular(path, &limits::STACK_FILE).map_err(|error| CliError::file(path, "read", error))?;
-    if now != old.contents {
-        return Err(CliError::refused(
-            format!("{} has changed meanwhile", old.name),
-            "run the command again",
-        ));
-    }
-    if path.metadata().is_ok_and(|data| data.permissions().readonly()) {
-        return Err(CliError::refused(
-            format!("{} is read-only, so nothing was written", old.name),
-            "make it writable, or leave out --fix",
-        ));
-    }
-    File::options().write(true).open(path).map_err(|error| CliError::file(path, "write", error))
-}
-
-fn set_text(file: &mut File, text: &[u8]) -> io::Result<()> {
-    file.rewind()?;
-    file.write_all(text)?;
-    file.set_len(text.len() as u64)?;
-    file.sync_all()
 }

@@ -21,7 +21,7 @@ pub(crate) fn run(arguments: &ImportArguments) -> Result<ExitStatus, CliError> {
     }
     let imported = import(&read_files(&arguments.files)?, arguments.values)?;
     let text = ties::written_into(&imported.text, "the scenario", Ties::Seeded)?;
-    output::print_plain(&text)?;
+    if arguments.values { output::print_replay(&text) } else { output::print_plain(&text) }?;
     for remark in &imported.remarks {
         output::print_remark(remark);
     }

@@ -8,7 +8,7 @@ use scenarios::suggest;
 
 use crate::arguments::ManArguments;
 use crate::failure::CliError;
-use crate::files::Transaction;
+use crate::files::{Output, Transaction, head};
 use crate::help::{self, EXIT_CODES, Example, GROUPS, PROGRAM};
 use crate::{ExitStatus, output};
 
@@ -30,11 +30,15 @@ pub(crate) fn run(arguments: &ManArguments) -> Result<ExitStatus, CliError> {
 }
 
 fn write_all(program: &Command, folder: &Path) -> Result<(), CliError> {
+    let page = |name: &str| {
+        let path = folder.join(format!("{name}.1"));
+        Output::manual_page(&path).recognized(head(&path).contains("\n.TH SWARM-SIM"))
+    };
     let mut transaction = Transaction::default();
     transaction.create_folder(folder)?;
-    transaction.write(&folder.join(format!("{PROGRAM}.1")), &program_page(program))?;
+    transaction.write(page(PROGRAM), &program_page(program))?;
     for command in program.get_subcommands() {
-        transaction.write(&folder.join(format!("{}.1", page_name(command))), &command_page(command))?;
+        transaction.write(page(&page_name(command)), &command_page(command))?;
     }
     transaction.commit()
 }

@@ -37,7 +37,8 @@ pub(crate) fn run(arguments: &NewArguments) -> Result<ExitStatus, CliError> {
         }
         None => TEMPLATE.to_owned(),
     };
-    output::print_plain(&text)?;
+    // Only a scenario that is made from a stack can have the user's secrets.
+    if has_stack { output::print_replay(&text) } else { output::print_plain(&text) }?;
     Ok(ExitStatus::Passed)
 }
 

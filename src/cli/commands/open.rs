@@ -3,12 +3,17 @@
 //! Cross-origin requests and DNS rebinding are rejected, so that no other web page can use the address. It only runs
 //! scenarios; their commands see the files beside the scenario, as `run` does. What the page has from a link, it sends to
 //! a route whose commands see no files.
+mod peers;
+mod progress;
+
+use std::net::{Ipv4Addr, SocketAddr};
+use std::ops::Range;
 use std::path::Path;
 use std::sync::Arc;
 
 use axum::Router;
 use axum::extract::{DefaultBodyLimit, Request, State};
-use axum::http::{StatusCode, header};
+use axum::http::{HeaderMap, StatusCode, header};
 use axum::middleware::{self, Next};
 use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post};
@@ -30,6 +35,9 @@ const POLICY: &str = "default-src 'none'; script-src 'unsafe-inline'; style-src 
 
 /// What the policy in the sandbox's own markup cannot say.
 const SANDBOX_POLICY: &str = "sandbox allow-scripts; frame-ancestors 'self'";
+
+/// Without `--port`, the page is on the first of these that is free. So bookmarks and shared links stay valid.
+const DEFAULT_PORTS: Range<u16> = 23_770..23_870;
 
 /// The name that opens the essay, unless a file has it.
 pub(super) const ESSAY: &str = "reconciliation";
@@ -73,14 +81,16 @@ pub(super) fn show(source: ScenarioSource, diagnosis: String) -> Result<ExitStat
 fn serve(served: Served, port: Option<u16>, no_browser: bool) -> Result<ExitStatus, CliError> {
     let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build();
     let network = |error: std::io::Error| {
-        let port = port.map_or("any port".to_owned(), |port| format!("port {port}"));
+        let port =
+            port.map_or(format!("any port from {}", DEFAULT_PORTS.start), |port| format!("port {port}"));
         CliError::refused(
             format!("cannot serve the page on {port}: {error}"),
             "choose another one with --port",
         )
     };
     runtime.map_err(network)?.block_on(async {
-        let listener = TcpListener::bind(("127.0.0.1", port.unwrap_or(0))).await.map_err(network)?;
+        let listener = listen(port).await.map_err(network)?;
+        let is_open_to_all = port.is_some();
         let port = listener.local_addr().map_err(network)?.port();
         let address = format!("http://127.0.0.1:{port}/");
         output::print_plain(&format!("{address}\n"))?;
@@ -89,9 +99,18 @@ fn serve(served: Served, port: Option<u16>, no_browser: bool) -> Result<ExitStat
             // Without a browser, the address above is enough.
             let _ = open::that_detached(&address);
         }
-        axum::serve(listener, router(Arc::new(served))).await.map_err(network)
+        axum::serve(peers::OwnPort { listener, is_open_to_all }, router(Arc::new(served), port))
+            .await
+            .map_err(network)
     })?;
     Ok(ExitStatus::Passed)
+}
+
+async fn listen(port: Option<u16>) -> std::io::Result<TcpListener> {
+    let ports = port.map_or_else(|| DEFAULT_PORTS.collect(), |port| vec![port]);
+    let addresses: Vec<SocketAddr> =
+        ports.into_iter().map(|port| (Ipv4Addr::LOCALHOST, port).into()).collect();
+    TcpListener::bind(&addresses[..]).await
 }
 
 /// The page with its first run. It also learns whether commands can read files, which language the user has chosen, and
@@ -101,6 +120,8 @@ fn page(
     lang: Option<Locale>,
     (key, opening): (&str, Value),
 ) -> Result<String, CliError> {
+    // The terminal and the editor of the page show what their user has typed, on that user's own screen.
+    masking::reveal();
     let text = source.text()?;
     let locale = language::chosen(lang);
     let first = RunSource { text: &text, label: &source.label, seed: None };
@@ -127,7 +148,7 @@ fn has_screen() -> bool {
         || ["DISPLAY", "WAYLAND_DISPLAY"].iter().any(|name| std::env::var_os(name).is_some())
 }
 
-fn router(served: Arc<Served>) -> Router {
+fn router(served: Arc<Served>, port: u16) -> Router {
     let page = |State(served): State<Arc<Served>>| async move {
         let headers = [
             (header::CONTENT_TYPE, "text/html; charset=utf-8"),
@@ -140,7 +161,10 @@ fn router(served: Arc<Served>) -> Router {
         (header::CONTENT_TYPE, "text/html; charset=utf-8"),
         (header::CONTENT_SECURITY_POLICY, SANDBOX_POLICY),
     ];
+    let copies = |headers: HeaderMap| async move { progress::copies(&headers) };
+    let keep = move |headers: HeaderMap, copy: String| async move { progress::keep(&headers, port, &copy) };
     Router::new()
+        .route("/progress", get(copies).put(keep))
         .route("/", get(page))
         .route("/sandbox.html", get((sandbox, viewer::internal::SANDBOX)))
         .route("/ask", post(|State(served), question| ask(served, true, question)))

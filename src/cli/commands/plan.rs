@@ -19,11 +19,12 @@ use scenarios::dump::Dump;
 use stacks::{Client, StackFile};
 
 use self::older::Older;
+use super::fix;
 use super::import::read_dump;
-use super::{fix, scenario_folder};
+use super::scenario_folder::ScenarioFolder;
 use crate::arguments::{FailOn, PlanArguments, PlanFormat};
 use crate::failure::{CliError, catch_bug};
-use crate::files::{Transaction, check_folder};
+use crate::files::{Content, InputPaths, Transaction, check_folder};
 use crate::source::{LoadedStack, Loader, ServiceNames, names, read_files, refusal};
 use crate::{ExitStatus, output, progress};
 
@@ -48,6 +49,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     let old_sides = old_sides.collect::<Result<Vec<_>, _>>()?;
     // This removes its temporary files before the runs, which can take long.
     drop(older);
+    let inputs = InputPaths::new(named.iter().flat_map(|stack| &stack.files));
     let mut stacks = loader.stacks(named, sources)?;
     let files: Vec<Vec<StackFile>> = stacks.iter().map(|stack| stack.files.clone()).collect();
     let dump = (!arguments.cluster.is_empty()).then(|| read_dump(&arguments.cluster)).transpose()?;
@@ -65,6 +67,10 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         resolve_image: arguments.resolve_image,
         ..arguments.stacks.nodes.flags()
     });
+    if dump.is_some() {
+        options.inputs.stored_dump_key =
+            super::dump::key::stored()?.map(scenarios::dump::internal::Secret::new);
+    }
     options.writes_scenarios = arguments.scenarios.is_some();
     options.omits_details = arguments.format == PlanFormat::Text && !arguments.details;
     options.images.clone_from(&loader.images);
@@ -130,10 +136,11 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     let set = PlanSet::new(reports);
     set.check_services(&with_service_keys(&arguments.accept, &services)).map_err(refusal)?;
     let mut outputs = Transaction::default();
-    if let Some(folder) = &arguments.scenarios {
+    if let Some(path) = &arguments.scenarios {
         let all = set.reports.iter().flat_map(PlanReport::scenarios);
         let files: Vec<_> = all.map(|file| (&*file.name, &*file.text)).collect();
-        outputs = scenario_folder::stage(folder, ("plan", ScenarioFile::MARK), &files)?;
+        outputs = ScenarioFolder { path, inputs, mark: ScenarioFile::MARK, content: Content::Public }
+            .stage(&files)?;
     }
     if let Some(fix) = &fix {
         fix.commit_with(outputs)?;

@@ -1,4 +1,5 @@
 //! `swarm-sim run`: runs one scenario and prints its story or JSON.
+mod folder;
 mod report;
 mod short;
 mod tables;
@@ -29,16 +30,15 @@ use sim_core::model::{ExtendedRecord, FactRecord};
 use sim_core::record::Keep;
 use sim_core::{Simulation, View};
 
+use self::folder::ReportFolder;
 use super::{check_duration, describe, end_of_comparison, expectations, load, simulate, stack_for_both};
 use crate::arguments::{Format, RunArguments};
 use crate::failure::CliError;
-use crate::files::{
-    NewFile, Transaction, check_distinct, check_output_file, check_report, is_standard_output,
-};
+use crate::files::{NewFile, Output, Transaction, check_distinct, check_output_file, is_standard_output};
 use crate::progress::{self, RunBar, Steps};
 use crate::source::ScenarioSource;
 use crate::ties::Wanted;
-use crate::{ExitStatus, advice, controllers, output, ties};
+use crate::{ExitStatus, advice, controllers, output, secrets, ties};
 
 pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     if !arguments.without.is_empty() {
@@ -67,7 +67,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     let explain = explain.map_err(|NoSuchTask { problem, help }| CliError::refused(problem, help))?;
     let series = series_options(arguments, &scenario)?;
     let info = describe(&scenario, &source.label);
-    let trace = arguments.trace.as_deref().map(NewFile::create).transpose()?;
+    let trace = arguments.trace.as_deref().map(Output::export).map(NewFile::create).transpose()?;
     let raft = arguments.raft.then(RaftView::default);
     let page = arguments.report.is_some().then(PageView::default);
     let RunArguments { check, .. } = *arguments;
@@ -89,6 +89,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
             true => runner::run_in(&scenario, options, &mut observer, arguments.lang),
             false => runner::run_for_story(&scenario, options, &mut observer),
         })?;
+    secrets::allow_output_of(&outcome);
     controllers::check(&outcome)?;
     controllers::remark_on_failed_ticks(&outcome);
     let notes = VerdictNotes {
@@ -172,10 +173,10 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
 fn check_outputs(arguments: &RunArguments) -> Result<(), CliError> {
     let scenario = arguments.selection.stacks.first_file(arguments.selection.file.as_deref());
     for path in arguments.trace.iter().chain(&arguments.perfetto).chain(&arguments.json) {
-        check_output_file(path, scenario, arguments.force)?;
+        check_output_file(&Output::export(path), scenario)?;
     }
     if let Some(folder) = &arguments.report {
-        check_report(folder, &report::names(folder), arguments.force)?;
+        ReportFolder::at(folder).check(arguments.force)?;
     }
     Ok(())
 }
@@ -237,7 +238,8 @@ fn outputs(arguments: &RunArguments) -> Vec<(&'static str, PathBuf)> {
     let mut outputs: Vec<_> =
         flags.into_iter().filter_map(|(flag, path)| Some((flag, path.clone()?))).collect();
     if let Some(folder) = report {
-        outputs.extend(report::names(folder).into_iter().map(|name| ("--report", folder.join(name))));
+        outputs
+            .extend(ReportFolder::at(folder).names().into_iter().map(|name| ("--report", folder.join(name))));
     }
     outputs
 }
@@ -301,7 +303,7 @@ fn publish(
             let document = report::document(&answer, extras, arguments.lang);
             report::write_files(
                 &mut files,
-                folder,
+                &ReportFolder::at(folder),
                 (scenario, &answer),
                 (document, &data),
                 arguments.series.start_time,
@@ -309,14 +311,14 @@ fn publish(
         })?;
     }
     if let Some(path) = &arguments.perfetto {
-        files.write(path, &perfetto_json(run.recording))?;
+        files.write(Output::export(path), &perfetto_json(run.recording))?;
     }
     if let Some(path) = &arguments.json {
-        files.write_with(path, write_json)?;
+        files.write_with(Output::export(path), write_json)?;
     }
     files.commit()?;
     if let Some(folder) = &arguments.report {
-        let page = folder.join(report::PAGE);
+        let page = folder.join(folder::PAGE);
         output::print_remark(&format!("report written: open {} in a browser", page.display()));
     }
     // Programs that read a file from standard output expect nothing else there.
@@ -404,6 +406,9 @@ impl ProgressAndTrace {
 
 impl RunObserver for ProgressAndTrace {
     fn fact(&mut self, record: &FactRecord, objects: &ObjectIndex) {
+        if self.trace.is_some() {
+            secrets::allow_answer(record);
+        }
         self.write_line(|| trace_line(record, objects));
     }
 

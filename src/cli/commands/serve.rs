@@ -25,7 +25,7 @@ use self::clock::Clock;
 use crate::arguments::ServeArguments;
 use crate::failure::CliError;
 use crate::source::{Destination, ScenarioSource};
-use crate::{ExitStatus, output};
+use crate::{ExitStatus, output, secrets};
 
 /// The beginning of 2026, from which virtual time counts, as a Unix time.
 const YEAR_2026: u64 = 1_767_225_600;
@@ -97,7 +97,16 @@ impl Served {
                 clock.interruptions += u64::from(answer.is_ok());
                 answer
             }
-            _ => session.control_in_detail(line).map_err(|error| error.to_string()),
+            ["why", ..] => match session.control_in_detail(line) {
+                Ok(ControlAnswer::Own(text)) => Ok(ControlAnswer::Own(secrets::mask(&text).into_owned())),
+                answer => answer.map_err(|error| error.to_string()),
+            },
+            _ => {
+                if !masking::find(line).is_empty() {
+                    secrets::learn(line);
+                }
+                session.control_in_detail(line).map_err(|error| error.to_string())
+            }
         };
         clock.set(session.cluster().now());
         answer

@@ -126,9 +126,8 @@ impl<'a> Session<'a> {
         let text =
             scenarios::text_of(&files::read_input(STANDARD, &limits::SCENARIO_FILE)?, "standard input")?;
         let commands = catch_bug(BUG_INPUTS, || self.lab.extract(&text, &self.client, self.locale))?;
-        let mut script = Text::new();
-        script.plain(lab::internal::script_of(&commands));
-        output::print(&script).map(|()| ExitStatus::Passed)
+        let script = lab::internal::script_of(&commands);
+        output::print_replay(&output::escape_controls(&script)).map(|()| ExitStatus::Passed)
     }
 
     /// Runs all lines of standard input. Only the whole text shows which of its lines are pasted output.
@@ -165,6 +164,7 @@ impl<'a> Session<'a> {
 
     /// Runs typed lines, saves the session, and prints their output. Returns the name and text of each file to edit.
     fn enter_typed(&mut self, text: &str) -> Result<Vec<(String, String)>, CliError> {
+        crate::secrets::learn(text);
         self.saver.begin_script(&self.lab, text);
         let on_progress = &mut |progress| self.saver.note_progress(progress);
         let mut entered =

@@ -79,7 +79,7 @@ pub(crate) fn run(arguments: &SizeArguments) -> Result<ExitStatus, CliError> {
         let witnesses =
             |index: usize| shown.witnesses(index.checked_sub(1).map(|fewer| &search.attempts[fewer]));
         let witnesses = search.answer().map_or_else(Witnesses::default, witnesses);
-        capacity::stage(folder, "size", &witnesses)?.commit()?;
+        capacity::stage(folder, stack.paths(), &witnesses)?.commit()?;
         capacity::remark_on_witnesses(folder, &witnesses, &sources[index]);
     }
     Ok(if search.answer().is_some() { ExitStatus::Passed } else { ExitStatus::Failed })

@@ -17,11 +17,11 @@ use sweeps::{Row, storm_remarks};
 
 use crate::arguments::StormArguments;
 use crate::failure::CliError;
-use crate::files::{Transaction, check_folder, head, write};
+use crate::files::{Content, InputPaths, Output, Transaction, check_folder, head, write};
 use crate::{ExitStatus, output, parallel, progress};
 
 pub(crate) fn run(arguments: &StormArguments) -> Result<ExitStatus, CliError> {
-    let StormArguments { file, around, strict, zones, seeds, minutes, basic, jobs, out } = arguments;
+    let StormArguments { file, around, strict, zones, seeds, minutes, basic, jobs, out, .. } = arguments;
     let Some(seeds) = seeds else {
         return around::run(file.as_deref(), around, *strict, *jobs, out);
     };
@@ -70,17 +70,16 @@ pub(super) fn publish(
 
 /// Reduces a failed storm. That takes minutes; until then, its file contains the whole storm.
 fn follow_up(failed: FailedStorm, seed: u64, folder: &Path, bar: &ProgressBar) -> Result<(), CliError> {
-    let file = file_of(seed, folder);
-    if file.exists() && !head(&file).contains(&format!("name: storm-{seed}\n")) {
-        let problem = format!("storm-{seed} failed, but {} exists and is not that storm", file.display());
-        return Err(CliError::refused(problem, "move it, or choose another folder with --out"));
-    }
+    let path = file_of(seed, folder);
+    let is_that_storm = head(&path).contains(&format!("name: storm-{seed}\n"));
+    let file =
+        Output::scenario(&path, &InputPaths::default()).with(Content::Public).recognized(is_that_storm);
     let mut transaction = Transaction::default();
     transaction.create_folder(folder)?;
-    transaction.write(&file, &failed.plan.text())?;
+    transaction.write(file.clone(), &failed.plan.text())?;
     transaction.commit()?;
     bar.println(format!("storm-{seed} failed: {}; reducing it to the steps that matter", failed.finding));
-    write(&file, &failed.minimised(Sabotage::default()).plan.text())
+    write(file, &failed.minimised(Sabotage::default()).plan.text())
 }
 
 fn file_of(seed: u64, folder: &Path) -> PathBuf {

@@ -11,7 +11,7 @@ use sweeps::{Survival, Unit};
 use super::capacity;
 use crate::arguments::{Format, SurviveArguments};
 use crate::failure::CliError;
-use crate::files::{Transaction, check_folder, check_output_file, is_in_same_folder};
+use crate::files::{InputPaths, Output, Transaction, check_folder, check_output_file, is_in_same_folder};
 use crate::output::quoted;
 use crate::source::{Destination, Input, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
@@ -32,13 +32,13 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
         scenarios,
         format,
         jobs,
-        force,
         ties,
+        ..
     } = arguments;
     limits::SWEEP_RUNS.check((seeds.end - seeds.start).saturating_mul(*orders as u64))?;
     let first_file = stacks.first_file(file.as_deref());
     if let Some(out) = out {
-        check_output_file(out, first_file, *force)?;
+        check_output_file(&Output::scenario(out, &InputPaths::default()), first_file)?;
     }
     scenarios.iter().try_for_each(|folder| check_folder(folder, "the scenarios"))?;
     let input = Input::load(file.as_deref(), *stack, stacks)?;
@@ -92,7 +92,7 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
     }
     let witnesses = scenarios.as_ref().map(|folder| (folder, survival.witnesses(&text, &scenario)));
     let mut files = match &witnesses {
-        Some((folder, witnesses)) => capacity::stage(folder, "survive", witnesses)?,
+        Some((folder, witnesses)) => capacity::stage(folder, input.paths(), witnesses)?,
         None => Transaction::default(),
     };
     let mut replay_command = None;
@@ -104,7 +104,7 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
             Some((None, ties)) => (fatal, format!(" --ties {}", edit::ties_name(ties))),
             None => (fatal, String::new()),
         };
-        files.write(out, &fatal)?;
+        files.write(Output::scenario(out, &InputPaths::default()), &fatal)?;
         replay_command = Some(format!("swarm-sim run {}{flag}", quoted(out)));
     }
     files.commit()?;

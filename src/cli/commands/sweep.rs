@@ -2,8 +2,6 @@
 mod folder;
 mod shards;
 
-use std::fs::OpenOptions;
-use std::io::Write;
 use std::ops::{ControlFlow, Range};
 use std::path::{Path, PathBuf};
 
@@ -15,7 +13,7 @@ use sweeps::{Results, Runner, Sweep, SweepError, Varied};
 use self::folder::{Folder, Purpose, read_results};
 use crate::arguments::{ClusterArguments, SweepArguments, TiesArgument};
 use crate::failure::CliError;
-use crate::files::{STANDARD, Transaction};
+use crate::files::{Journal, Output, STANDARD, Transaction};
 use crate::output::quoted;
 use crate::source::{Input, ScenarioSource, StackOptions, missing_scenario, names};
 use crate::{ExitStatus, output, parallel, progress};
@@ -176,16 +174,15 @@ pub(super) fn run_seeds(
 /// Runs what an earlier call has not done. Each seed is written as soon as it and all before it are done, so that Ctrl-C
 /// loses little.
 fn resume(runner: &Runner, folder: &Folder, jobs: Option<u16>) -> Result<Results, CliError> {
-    let path = folder.runs();
     let mut results = usable_results(runner, folder)?;
     let seeds = runner.sweep().seeds();
     let count = results.rows.len() as u64;
     let missing = seeds.start + count / runner.cell_count()..seeds.end;
     let mut transaction = Transaction::default();
     if !missing.is_empty() {
-        folder.remove_tables(&mut transaction)?;
+        folder.remove_tables(&mut transaction);
     }
-    transaction.write(&path, &results.text)?;
+    transaction.write(results_file(folder.runs(), runner, seeds, &results.text)?, &results.text)?;
     transaction.commit()?;
     if count > 0 && !missing.is_empty() {
         output::print_remark(&format!(
@@ -194,21 +191,38 @@ fn resume(runner: &Runner, folder: &Folder, jobs: Option<u16>) -> Result<Results
             plural(count, "is", "are")
         ));
     }
-    let failure = |error| CliError::file(&path, "write", error);
-    let mut file = OpenOptions::new().append(true).open(&path).map_err(failure)?;
-    results.append(run_seeds(runner, missing, jobs, &mut |lines| {
-        file.write_all(lines.as_bytes()).map_err(failure)
-    })?);
-    Ok(results)
+    let mut journal = Journal::open(folder.runs())?;
+    results.append(run_seeds(runner, missing, jobs, &mut |lines| journal.append(lines))?);
+    journal.finish().map(|()| results)
+}
+
+/// The file of the rows, ready to get a new text. An interrupted sweep leaves it without a receipt, so its lines decide.
+fn results_file(
+    file: Output,
+    runner: &Runner,
+    seeds: Range<u64>,
+    new_text: &str,
+) -> Result<Output, CliError> {
+    let old = runner.read(&read_results(file.path())?, seeds);
+    let is_sound = old.defect.is_none();
+    let keeps_all_rows = is_sound && old.other_version.is_none() && new_text.starts_with(&old.usable.text);
+    Ok(file.verified(is_sound).forced(keeps_all_rows))
 }
 
 /// The results in a folder that this program would give too. Says which are not.
 fn usable_results(runner: &Runner, folder: &Folder) -> Result<Results, CliError> {
-    let checked = runner.read(&read_results(&folder.runs())?, runner.sweep().seeds());
-    let runs = quoted(folder.runs());
+    let file = folder.runs();
+    let checked = runner.read(&read_results(file.path())?, runner.sweep().seeds());
+    let runs = quoted(file.path());
     if let Some(version) = &checked.other_version {
         output::print_remark(&format!("{runs} has runs of {}: running them again", other_version(version)));
     } else if let Some(defect) = checked.defect {
+        if file.clone().verified(false).check().is_err() {
+            return Err(CliError::refused(
+                format!("{runs}: {defect}"),
+                "--force discards it and all later lines",
+            ));
+        }
         output::print_remark(&format!("{runs}: {defect}. It and all later lines are discarded"));
     }
     if runner.reproduces(&checked.usable) {

@@ -17,7 +17,7 @@ use super::{check_duration, simulate};
 use crate::arguments::TestArguments;
 use crate::controllers::Programs;
 use crate::failure::CliError;
-use crate::files::Transaction;
+use crate::files::{self, Transaction};
 use crate::progress::VirtualTime;
 use crate::source::{Loader, ScenarioSource, StackOptions, names, scenarios_in};
 use crate::{ExitStatus, output, parallel, progress, ties};
@@ -75,7 +75,7 @@ pub(crate) fn run(arguments: &TestArguments) -> Result<ExitStatus, CliError> {
         output::print(&run.text)?;
     }
     if arguments.update {
-        update(&jobs, &finished, pins)?;
+        update(&jobs, &finished)?;
     }
     let failed = finished.iter().filter(|run| !run.passed).count();
     let untested = finished.iter().filter(|run| run.has_untested).count() as u64;
@@ -338,14 +338,17 @@ fn summary(runs: usize, failed: usize) -> Text {
 }
 
 /// Pins the hashes of all runs that passed.
-fn update(jobs: &[Job], finished: &[Finished], mut pins: SortedMap<PathBuf, Pins>) -> Result<(), CliError> {
+fn update(jobs: &[Job], finished: &[Finished]) -> Result<(), CliError> {
+    // Two spellings of one folder share their file, and all commands lock folders in this order.
+    let mut passed: SortedMap<PathBuf, Vec<_>> = SortedMap::new();
     for (job, run) in jobs.iter().zip(finished) {
-        let pins = job.folder.as_ref().and_then(|folder| pins.get_mut(folder));
-        if let (Some(pins), Some(hash), true) = (pins, run.trace_hash, run.passed) {
-            pins.set(&job.scenario, hash);
+        if let (Some(folder), Some(hash), true) = (&job.folder, run.trace_hash, run.passed) {
+            passed.entry(files::canonical(&folder.join("."))).or_default().push((&*job.scenario, hash));
         }
     }
     let mut transaction = Transaction::default();
-    pins.values().try_for_each(|pins| pins.write(&mut transaction))?;
+    for (folder, of_folder) in &passed {
+        hashes::update(folder, of_folder, &mut transaction)?;
+    }
     transaction.commit()
 }

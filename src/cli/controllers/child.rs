@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use scenarios::limits;
 
-use crate::process_group;
+use crate::children::process_group;
 use crate::signals::Cleanup;
 
 /// The bytes that are kept of the end of its output.

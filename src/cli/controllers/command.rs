@@ -2,8 +2,8 @@
 use std::fs;
 use std::io;
 use std::path::PathBuf;
-use std::process::Command;
 use std::sync::mpsc::{self, Receiver};
+use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
 use daemon::ControllerApi;
@@ -14,6 +14,7 @@ use sim_core::kernel::SimTime;
 use sim_core::model::{HostId, Setup};
 
 use super::child::{ChildEvent, RunningChild};
+use super::isolation::Isolation;
 use super::sockets::{Asked, Reply, Sockets};
 use crate::files::Temporary;
 
@@ -21,8 +22,12 @@ use crate::files::Temporary;
 const SOCKETS_MAX: usize = 64;
 
 /// A line for `sh -c`.
+#[derive(Clone)]
 pub(super) struct ShellCommand {
     line: String,
+    isolation: Isolation,
+    /// What the first tick of all runs has shown: that it finds the simulated engine, or else why no run may go on.
+    first_tick: Arc<OnceLock<Result<(), ControllerDefect>>>,
     /// The real time that it may take for one tick.
     patience: Duration,
 }
@@ -42,8 +47,7 @@ impl From<Asked> for Event {
 /// A command in one run. Its fields are dropped in this order, so nothing writes into the folder while that is removed.
 struct CommandProcess {
     name: String,
-    line: String,
-    patience: Duration,
+    command: ShellCommand,
     /// The hosts with a socket, beginning with that of `DOCKER_HOST`.
     hosts: Vec<(HostId, String)>,
     ticks: u64,
@@ -63,8 +67,9 @@ struct Round {
 }
 
 impl ShellCommand {
-    pub(super) fn new(line: &str) -> Self {
-        ShellCommand { line: line.to_owned(), patience: Duration::from_secs(limits::CONTROLLER_SECONDS.max) }
+    pub(super) fn new(line: &str, isolation: Isolation) -> Self {
+        let patience = Duration::from_secs(limits::CONTROLLER_SECONDS.max);
+        ShellCommand { line: line.to_owned(), isolation, first_tick: Arc::default(), patience }
     }
 }
 
@@ -79,11 +84,9 @@ impl Program for ShellCommand {
         let hosts =
             [controller.engine].into_iter().chain(others).map(|host| (host, setup.hosts[host].name.clone()));
         let folder = Temporary::scratch_folder().map_err(|error| cannot_start(&name, &error))?;
-        let (line, patience) = (self.line.clone(), self.patience);
         Ok(Box::new(CommandProcess {
             name,
-            line,
-            patience,
+            command: self.clone(),
             hosts: hosts.collect(),
             ticks: 0,
             round: None,
@@ -110,8 +113,8 @@ impl CommandProcess {
         crate::signals::uninterrupted(|| {
             fs::create_dir_all(&config).and_then(|()| fs::create_dir_all(self.disk()))
         })?;
-        let mut command = Command::new("/bin/sh");
-        command.arg("-c").arg(&self.line);
+        let mut command = (self.command.isolation.shell)(&sockets.path_of(&self.hosts[0].1));
+        command.arg("-c").arg(&self.command.line);
         for (name, _) in
             std::env::vars_os().filter(|(name, _)| name.as_encoded_bytes().starts_with(b"DOCKER_"))
         {
@@ -122,7 +125,27 @@ impl CommandProcess {
             .env("SWARM_SIM_SOCKETS", sockets.folder());
         command.env("DOCKER_CONFIG", config).env("TMPDIR", self.disk());
         let child = RunningChild::spawn(command, move |event| drop(sender.send(Event::Child(event))))?;
-        Ok(Round { at, child, _sockets: sockets, events, reply: None, time_left: self.patience })
+        Ok(Round { at, child, _sockets: sockets, events, reply: None, time_left: self.command.patience })
+    }
+
+    /// Without a namespace, a command that has sent no request may have sent them all to a real engine.
+    fn check_first_tick(&self, code: i32, last_line: &str) -> Result<(), ControllerDefect> {
+        if self.command.isolation.has_namespace {
+            return Ok(());
+        }
+        let silence = || {
+            let printed = if last_line.is_empty() { String::new() } else { format!(": {last_line}") };
+            Err(ControllerDefect {
+                problem: format!(
+                    "the controller {} has sent no request to Docker in its first tick; it ended with exit code {code}{printed}",
+                    self.name
+                ),
+                help: "it must ask the engine of DOCKER_HOST in its first tick, if only for `docker info`. Otherwise it may be \
+                       acting on a real engine"
+                    .to_owned(),
+            })
+        };
+        self.command.first_tick.get_or_init(silence).clone()
     }
 
     fn beyond(&self, limit: &'static Limit, what: &str, round: &Round) -> ControllerDefect {
@@ -134,6 +157,7 @@ impl CommandProcess {
 
 impl Process for CommandProcess {
     fn resume(&mut self, now: SimTime, reason: Resume) -> Result<Yield, ControllerDefect> {
+        self.command.first_tick.get().cloned().transpose()?;
         let mut round = match self.round.take() {
             Some(round) => round,
             None => self.begin_tick(now).map_err(|error| cannot_start(&self.name, &error))?,
@@ -147,12 +171,15 @@ impl Process for CommandProcess {
         round.time_left = round.time_left.saturating_sub(began.elapsed());
         match event {
             Ok(Event::Asked(Asked { host, request, reply })) if !round.time_left.is_zero() => {
+                self.command.first_tick.get_or_init(|| Ok(()));
                 round.reply = Some(reply);
                 self.round = Some(round);
                 Ok(Yield::Request(host, request))
             }
             Ok(Event::Child(ChildEvent::Exited(code))) => {
-                Ok(Yield::Done { code, last_line: round.child.last_line() })
+                let last_line = masking::mask(&round.child.last_line()).into_owned();
+                self.check_first_tick(code, &last_line)?;
+                Ok(Yield::Done { code, last_line })
             }
             Ok(Event::Child(ChildEvent::Flooded)) => {
                 Err(self.beyond(&limits::CONTROLLER_OUTPUT, "prints too much", &round))
@@ -191,7 +218,11 @@ mod tests {
         let text =
             "name: a\ncluster: { managers: 1 }\ncontrollers: [{ name: idle, on: manager-1, every: 5s }]";
         let setup = Scenario::parse(text, "a.yaml", &ScenarioOptions::default()).expect("it is valid").setup;
-        let command = ShellCommand { line: "sleep 1000".to_owned(), patience: Duration::from_millis(50) };
+        let isolation = Isolation { has_namespace: false, shell: |_| std::process::Command::new("/bin/sh") };
+        let command = ShellCommand {
+            patience: Duration::from_millis(50),
+            ..ShellCommand::new("sleep 1000", isolation)
+        };
         let mut process = command.start(&DeclaredController::all(&setup)[0], &setup).expect("it starts");
         let defect = process.resume(SimTime::from_secs(5), Resume::Tick).expect_err("it hangs");
         assert_eq!(

@@ -67,7 +67,7 @@ impl Sockets {
         format!("unix://{}", self.path_of(host).display())
     }
 
-    fn path_of(&self, host: &str) -> PathBuf {
+    pub(super) fn path_of(&self, host: &str) -> PathBuf {
         self.folder.join(format!("{host}.sock"))
     }
 }

@@ -1,19 +1,15 @@
 //! Checks the outputs of a command before it does its work, so that no file is lost and no long run is wasted.
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
 
+use super::output::Output;
 use super::paths::{canonical, is_same_file, is_special, is_standard_output, parent, target};
-use super::read::{head, is_input};
-use super::temporary::{TEMPORARY_SUFFIX, is_temporary};
+use super::read::is_input;
 use crate::failure::CliError;
 use crate::files::STANDARD;
 
-/// The start of `metrics.json`, which identifies a folder with a report.
-const REPORT_MARK: &str = "{\n  \"schema\": \"swarm-sim/metrics/";
-
-/// Rejects an output file that exists, unless `force` is set, a folder that does not exist, and the scenario itself.
-pub(crate) fn check_output_file(path: &Path, scenario: &str, force: bool) -> Result<(), CliError> {
+/// Rejects an output that would replace a file of the user or the scenario itself, or whose folder does not exist.
+pub(crate) fn check_output_file(output: &Output, scenario: &str) -> Result<(), CliError> {
+    let path = output.path();
     if is_stream(path) {
         return Ok(());
     }
@@ -27,12 +23,7 @@ pub(crate) fn check_output_file(path: &Path, scenario: &str, force: bool) -> Res
         let problem = format!("standard output goes to {} too", path.display());
         return Err(CliError::refused(problem, "choose another file, or write `-` for standard output"));
     }
-    // A link may lead to an empty file that was made for the trace.
-    let is_free = path.is_symlink() && fs::metadata(path).is_ok_and(|data| data.len() == 0);
-    if path.exists() && !is_free && !force {
-        let problem = format!("{} already exists", path.display());
-        return Err(CliError::refused(problem, "use --force to replace it"));
-    }
+    output.check()?;
     check_parent(&target(path))
 }
 
@@ -81,62 +72,8 @@ pub(crate) fn check_folder(folder: &Path, contents: &str) -> Result<(), CliError
     Ok(())
 }
 
-/// Rejects a folder with files that are not part of a report, unless `force` is set. `names` are the files of a report.
-pub(crate) fn check_report(folder: &Path, names: &[String], force: bool) -> Result<(), CliError> {
-    check_folder(folder, "the report")?;
-    if !folder.exists() {
-        return check_parent(folder);
-    }
-    if let Some(path) =
-        names.iter().map(|name| folder.join(name)).find(|path| path.exists() && !path.is_file())
-    {
-        let problem = format!("{} is not a regular file", path.display());
-        return Err(CliError::refused(problem, "remove it, or choose another folder"));
-    }
-    if force || has_only_report(folder, names).map_err(|error| CliError::file(folder, "read", error))? {
-        return Ok(());
-    }
-    let problem = format!("{} contains files that are not part of a report", folder.display());
-    Err(CliError::refused(problem, "choose another folder, or use --force to write the report there anyway"))
-}
-
-/// True if a report has been written to this folder.
-pub(crate) fn is_report(folder: &Path) -> bool {
-    head(&folder.join("metrics.json")).starts_with(REPORT_MARK)
-}
-
-/// True if a folder has nothing but an earlier report, and what a killed run has left of one.
-fn has_only_report(folder: &Path, names: &[String]) -> io::Result<bool> {
-    let is_report = is_report(folder);
-    for entry in fs::read_dir(folder)? {
-        let entry = entry?;
-        let name = entry.file_name().to_string_lossy().into_owned();
-        let is_ours = match name.strip_suffix(TEMPORARY_SUFFIX) {
-            // Version 0.1.0 named a temporary file after its target.
-            Some(target) => is_temporary(&name) || names.iter().any(|name| name == target),
-            None => {
-                is_report && names.contains(&name) && (!name.ends_with(".svg") || is_chart(&entry.path()))
-            }
-        };
-        if !is_ours {
-            return Ok(false);
-        }
-    }
-    Ok(true)
-}
-
-/// True for a file that begins as the charts of all versions do: with the `svg` element and a white background.
-pub(super) fn is_chart(path: &Path) -> bool {
-    let head = head(path);
-    let mut lines = head.lines();
-    lines.next().is_some_and(|line| line.starts_with("<svg width=\""))
-        && lines.next().is_some_and(|line| {
-            line.starts_with("<rect x=\"0\" y=\"0\" ")
-                && line.ends_with(" opacity=\"1\" fill=\"#FFFFFF\" stroke=\"none\"/>")
-        })
-}
-
-fn check_parent(path: &Path) -> Result<(), CliError> {
+/// Rejects a path whose folder does not exist.
+pub(crate) fn check_parent(path: &Path) -> Result<(), CliError> {
     let parent = parent(path);
     if parent.is_dir() {
         return Ok(());

@@ -13,7 +13,7 @@ use crate::signals::{self, Cleanup};
 
 /// Temporary files are called `swarm-sim-PID-N.partial`.
 const PREFIX: &str = "swarm-sim-";
-pub(super) const TEMPORARY_SUFFIX: &str = ".partial";
+const TEMPORARY_SUFFIX: &str = ".partial";
 
 /// Who may use a new file or folder, on Unix.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -101,12 +101,16 @@ pub(crate) fn random_temporary_path() -> PathBuf {
 }
 
 fn create_folder(path: &Path, access: Access) -> io::Result<()> {
-    let builder = &mut DirBuilder::new();
+    folder_builder(access).create(path)
+}
+
+pub(super) fn folder_builder(access: Access) -> DirBuilder {
+    let mut builder = DirBuilder::new();
     if access == Access::OwnerOnly {
         #[cfg(unix)]
-        std::os::unix::fs::DirBuilderExt::mode(builder, 0o700);
+        std::os::unix::fs::DirBuilderExt::mode(&mut builder, 0o700);
     }
-    builder.create(path)
+    builder
 }
 
 /// Removes a folder with its contents, even if another program has made read-only folders in it. Follows no links.
@@ -132,7 +136,7 @@ pub(crate) fn is_temporary(name: impl AsRef<OsStr>) -> bool {
 }
 
 /// True for a temporary file whose process was killed. Always false on a system without `/proc`, which cannot tell.
-pub(crate) fn is_abandoned(path: &Path) -> bool {
+pub(super) fn is_abandoned(path: &Path) -> bool {
     let Some(process) = path.file_name().and_then(creator) else { return false };
     let program_of_creator = fs::read(format!("/proc/{process}/comm")).ok();
     fs::read("/proc/self/comm").is_ok_and(|program| Some(program) != program_of_creator)

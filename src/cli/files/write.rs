@@ -1,18 +1,19 @@
-//! Writes one file atomically.
+//! Writes one file under a temporary name.
 use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
 use std::path::{Path, PathBuf};
 
-use super::checks::{check_not_folder, check_not_input};
+use super::output::{Content, Output};
 use super::paths::{is_special, is_standard_output, target};
 use super::temporary::{Access, Temporary};
 use crate::failure::CliError;
-use crate::{output, signals};
+use crate::output;
+use crate::secrets::{self, Masked};
 
-/// A file that is being written. A regular file gets its name when it is complete. Pipes, devices and standard output are
+/// A file that is being written. A regular file gets its name from a transaction. Pipes, devices and standard output are
 /// written directly.
 pub(crate) struct NewFile {
-    path: PathBuf,
+    output: Output,
     writer: Box<dyn Write + Send>,
     temporary: Option<Temporary>,
     /// The first failed write. Later ones are skipped.
@@ -21,36 +22,56 @@ pub(crate) struct NewFile {
 
 /// A complete file that still has its temporary name.
 pub(super) struct StagedFile {
-    /// The name that it is to get.
+    pub(super) output: Output,
+    /// The name that it is to get: that of the output, after any links.
     pub(super) path: PathBuf,
-    temporary: Temporary,
+    pub(super) temporary: Temporary,
 }
 
 impl NewFile {
-    /// Begins a file, which keeps the permissions of the one that it replaces. Fails for an input of the command.
-    pub(crate) fn create(path: &Path) -> Result<Self, CliError> {
-        Self::with_access(path, Access::Default)
+    /// Begins a file that is written piece by piece. Fails if something is in its way.
+    pub(crate) fn create(output: Output) -> Result<Self, CliError> {
+        output.check()?;
+        // Nobody knows yet what a replay will contain.
+        let is_private = matches!(output.content, Content::Private | Content::Replay);
+        NewFile::open(output, is_private)
     }
 
-    /// Begins a file that, on Unix, only its owner may read. Fails for an input of the command.
-    pub(crate) fn create_private(path: &Path) -> Result<Self, CliError> {
-        Self::with_access(path, Access::OwnerOnly)
-    }
-
-    fn with_access(path: &Path, access: Access) -> Result<Self, CliError> {
-        if is_standard_output(path) {
-            let writer = Box::new(BufWriter::new(io::stdout()));
-            return Ok(NewFile { path: path.to_owned(), temporary: None, writer, error: None });
-        }
-        check_not_input(path)?;
-        check_not_folder(path)?;
-        let path = target(path);
-        let opened = match is_special(&path) {
-            true => File::options().write(true).open(&path).map(|file| (None, file)),
-            false => create_replacement(&path, access).map(|(temporary, file)| (Some(temporary), file)),
+    /// A whole file, with its receipt if that goes inside.
+    pub(super) fn of_text(output: Output, text: &str) -> Result<Self, CliError> {
+        let is_private = match output.content {
+            Content::Private => true,
+            Content::Replay => secrets::are_in(text),
+            Content::Displayed | Content::Public => false,
         };
-        let (temporary, file) = opened.map_err(|error| CliError::file(&path, "write", error))?;
-        Ok(NewFile { path, temporary, writer: Box::new(BufWriter::new(file)), error: None })
+        let text = output.stamped(text);
+        let mut file = NewFile::open(output, is_private)?;
+        file.write(&text);
+        Ok(file)
+    }
+
+    /// A file that is not private keeps the permissions of the one that it replaces.
+    pub(super) fn open(output: Output, is_private: bool) -> Result<Self, CliError> {
+        let path = target(&output.path);
+        let failure = |error| CliError::file(&path, "write", error);
+        let (temporary, writer): (_, Box<dyn Write + Send>) = if is_standard_output(&output.path) {
+            if is_private {
+                output::protect_standard_output();
+            }
+            (None, Box::new(io::stdout()))
+        } else if is_special(&path) {
+            (None, Box::new(File::options().write(true).open(&path).map_err(failure)?))
+        } else {
+            let access = if is_private { Access::OwnerOnly } else { Access::Default };
+            let (temporary, file) = create_replacement(&path, access).map_err(failure)?;
+            (Some(temporary), Box::new(file))
+        };
+
+        let writer: Box<dyn Write + Send> = match output.content {
+            Content::Displayed => Box::new(Masked::new(writer)),
+            Content::Replay | Content::Private | Content::Public => Box::new(BufWriter::new(writer)),
+        };
+        Ok(NewFile { output, temporary, writer, error: None })
     }
 
     pub(crate) fn write(&mut self, text: &str) {
@@ -66,32 +87,17 @@ impl NewFile {
     /// Fails if a write has failed, so that long work can stop early.
     pub(crate) fn check(&self) -> Result<(), CliError> {
         let Some(error) = &self.error else { return Ok(()) };
-        Err(CliError::file(&self.path, "write", io::Error::new(error.kind(), error.to_string())))
-    }
-
-    /// Completes the file, and gives it its name.
-    pub(crate) fn finish(self) -> Result<(), CliError> {
-        self.stage()?.map_or(Ok(()), StagedFile::rename)
+        Err(CliError::file(&self.output.path, "write", io::Error::new(error.kind(), error.to_string())))
     }
 
     /// Completes and closes the file. `None` if it was written directly.
     pub(super) fn stage(mut self) -> Result<Option<StagedFile>, CliError> {
         let written = self.error.map_or_else(|| self.writer.flush(), Err);
         let written = if self.temporary.is_some() { written } else { output::ignore_closed_pipe(written) };
-        written.map_err(|error| CliError::file(&self.path, "write", error))?;
-        Ok(self.temporary.map(|temporary| StagedFile { path: self.path, temporary }))
-    }
-}
-
-impl StagedFile {
-    /// Gives the file its name, in place of any file that has it.
-    pub(super) fn rename(self) -> Result<(), CliError> {
-        let StagedFile { path, temporary } = self;
-        signals::uninterrupted(|| {
-            fs::rename(temporary.path(), &path).map_err(|error| CliError::file(&path, "write", error))?;
-            temporary.keep();
-            Ok(())
-        })
+        let path =
+            if self.temporary.is_some() { target(&self.output.path) } else { self.output.path.clone() };
+        written.map_err(|error| CliError::file(&path, "write", error))?;
+        Ok(self.temporary.map(|temporary| StagedFile { output: self.output, path, temporary }))
     }
 }
 
@@ -106,11 +112,4 @@ fn create_replacement(path: &Path, access: Access) -> io::Result<(Temporary, Fil
         }
         _ => Temporary::file_beside(path, access),
     }
-}
-
-/// Writes a whole file.
-pub(crate) fn write(path: &Path, text: &str) -> Result<(), CliError> {
-    let mut file = NewFile::create(path)?;
-    file.write(text);
-    file.finish()
 }

@@ -15,8 +15,8 @@ use super::{
 };
 use crate::arguments::StackArguments;
 use crate::failure::CliError;
-use crate::files::{STANDARD, STANDARD_LABEL, label, open_input, read_input};
-use crate::output;
+use crate::files::{InputPaths, STANDARD, STANDARD_LABEL, label, open_input, read_input};
+use crate::{output, secrets};
 
 /// What a command line names as its scenario.
 #[derive(Clone)]
@@ -59,6 +59,17 @@ impl Input {
     /// The stack, if it is one.
     pub(crate) fn stack(&self) -> Option<&LoadedStack> {
         if let Input::Stack(stack) = self { Some(stack) } else { None }
+    }
+
+    /// Its files, or its name in the library.
+    pub(crate) fn paths(&self) -> InputPaths {
+        match self {
+            Input::Stack(stack) => InputPaths::new(&stack.paths),
+            Input::Scenario(source) | Input::Dump(source, _) => {
+                let name = source.label.strip_suffix(".yaml").unwrap_or(&source.label);
+                InputPaths::new([source.file.clone().unwrap_or_else(|| name.into())])
+            }
+        }
     }
 
     pub(crate) fn is_stack(&self) -> bool {
@@ -195,6 +206,7 @@ fn read(name: &str, must_be_stack: bool) -> Result<Vec<u8>, CliError> {
     if plans::dump::is_concealed(&bytes) {
         return limits::DUMP_FILES.read(bytes.as_slice().chain(input)).map_err(failure);
     }
+    secrets::learn_file(&bytes);
     Ok(bytes)
 }
 

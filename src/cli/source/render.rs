@@ -1,15 +1,15 @@
 //! `--render`: the user's command that makes a stack file from its sources.
 use std::io::IsTerminal;
 use std::path::Path;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 use scenarios::limits;
 use stacks::StackFile;
 
 use super::Variables;
-use crate::child;
 use crate::failure::CliError;
 use crate::files::STANDARD;
+use crate::{children, secrets};
 
 /// Follows the name of a source, because lines are counted in the output of the command.
 pub(crate) const SUFFIX: &str = " (rendered)";
@@ -34,16 +34,16 @@ pub(crate) fn run(
     variables: &Variables,
     name: &str,
 ) -> Result<StackFile, CliError> {
-    let mut shell = Command::new("sh");
+    let mut shell = children::shell();
     shell.args(["-ec", command, "sh"]).args(sources).current_dir(folder).envs(variables).env_remove("PWD");
-    for name in child::HOOK_VARIABLES {
+    for name in children::HOOK_VARIABLES {
         shell.env_remove(name);
     }
     let failure = |why: &str, help| CliError::refused(format!("--render fails for {name}: {why}"), help);
     let child = shell.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn();
     let child = child.map_err(|error| failure(&format!("cannot run sh: {error}"), "put `sh` on the PATH"))?;
     let usage = "the command must print one stack file; it gets the sources as \"$@\"";
-    let output = child::output(child, &limits::STACK_FILE, ERROR_BYTES_MAX)
+    let output = children::output(child, &limits::STACK_FILE, ERROR_BYTES_MAX)
         .map_err(|error| failure(&error.to_string(), usage))?;
     if !output.status.success() {
         let status = output.status.to_string();
@@ -59,5 +59,6 @@ pub(crate) fn run(
     if output.stdout.trim_ascii().is_empty() {
         return Err(failure("it prints nothing", usage));
     }
+    secrets::learn_file(&output.stdout);
     Ok(StackFile { name: format!("{name}{SUFFIX}"), contents: output.stdout })
 }

@@ -274,7 +274,9 @@ fn the_real_client_deploys_and_dumps_a_served_cluster() {
     };
     assert!(first.status.success(), "{}", String::from_utf8_lossy(&first.stderr));
     served.ctl("run 30s");
-    let dumped = finish(to_served(command(&served.folder, &["dump", "-o", "dump.json"])));
+    let mut dump = to_served(command(&served.folder, &["dump", "-o", "dump.json"]));
+    dump.env("XDG_CONFIG_HOME", stub.configuration());
+    let dumped = finish(dump);
     assert_eq!(dumped.code, 0, "{}", dumped.stderr);
     assert_unchanged(&stub, &stack);
     assert!(deploy().expect("it has run before").status.success());

@@ -323,6 +323,47 @@ fn a_key_is_not_stored_and_a_plan_needs_it() {
 }
 
 #[test]
+fn a_dump_has_the_users_own_key_by_default_and_only_a_plan_needs_it() {
+    use std::os::unix::fs::PermissionsExt;
+
+    let stub = cluster("dump-default-key");
+    let first = stub.run("dump -o dump.json");
+    assert!(first.code == 0 && first.stderr.contains("created a key for dumps in"), "{first:?}");
+    assert!(!stub.run("dump -o dump.json").stderr.contains("created a key"));
+    let file = stub.configuration().join("swarm-sim/dump-key");
+    let key = std::fs::read_to_string(&file).expect("it was created");
+    assert_eq!(
+        (key.trim().len(), file.metadata().expect("it exists").permissions().mode() & 0o777),
+        (64, 0o600)
+    );
+    let plan = "plan -c stack.yml --cluster dump.json";
+    assert!(stub.run(plan).stdout.contains("nothing changes"));
+
+    let as_another_user = |line: &str, key: Option<&str>| {
+        let mut command = stub.command(line);
+        command
+            .env("XDG_CONFIG_HOME", stub.0.join("elsewhere"))
+            .envs(key.map(|key| ("SWARM_SIM_DUMP_KEY", key)));
+        finish(command)
+    };
+    let refused = as_another_user(plan, None);
+    assert!(refused.code == 2 && refused.stderr.contains("set SWARM_SIM_DUMP_KEY"), "{refused:?}");
+    assert!(as_another_user(plan, Some(key.trim())).stdout.contains("nothing changes"));
+    for line in ["doctor dump.json", "audit dump.json", "import dump.json", "run dump.json"] {
+        assert!(as_another_user(line, None).code < 2, "{line}");
+    }
+    assert!(!stub.0.join("elsewhere").exists());
+}
+
+#[test]
+fn a_dump_replaces_one_of_the_last_release() {
+    let stub = cluster("dump-released");
+    stub.write("dump.json", include_str!("../../compat/c45a4c64/stored/outputs/dump.json"));
+    stub.output("dump -o dump.json");
+    assert!(stub.read("dump.json").contains("swarm-sim receipt: dump"));
+}
+
+#[test]
 fn the_lines_of_a_wrapped_value_are_not_printed_as_names() {
     const LINES: [&str; 3] = ["Zmlyc3QgbGluZSBvZiBhbiBleGFtcGxl", "c2Vjb25kIGxpbmUsIGtleQ==", "cmVhbCBrZXk="];
     let stack = format!("services: {{web: {{image: app:1, environment: {LINES:?}, labels: {LINES:?}}}}}");

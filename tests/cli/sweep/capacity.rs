@@ -184,6 +184,7 @@ fn the_scenarios_of_an_answer_hold_at_it_and_fail_beyond_it() {
         let rng = &mut Stream::named(seed, "stack");
         let folder = with_stack(&format!("witness-{seed}"), &generated(rng));
         let target = ["99.5%", "99.9%"][rng.below(2) as usize];
+        let _ = fs::remove_dir_all(folder.join("w"));
         let workers = &json(&folder, &format!("size s.yml --keep {target} --scenarios w"))["workers"];
         output_of(&folder, "test w/1-holds.yaml", 0);
         if folder.join("w/2-fails.yaml").exists() {
@@ -191,6 +192,7 @@ fn the_scenarios_of_an_answer_hold_at_it_and_fail_beyond_it() {
             failing += 1;
         }
         let keep = ["1", "2", "75%"][rng.below(3) as usize];
+        fs::remove_dir_all(folder.join("w")).expect("`size` has written it");
         let answer = json(
             &folder,
             &format!("survive s.yml --workers {workers} --keep {keep} --seeds 0..2 --orders 1 --scenarios w"),

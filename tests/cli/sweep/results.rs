@@ -70,9 +70,12 @@ fn results_that_do_not_belong_to_their_shard_are_not_merged() {
         put(&folder, "p/shard-0002.jsonl", &wrong);
         let merged = sweep(&folder, "--merge p");
         assert_says(&merged, 2, &format!("p/shard-0002.jsonl{problem}"));
-        assert_says(&merged, 2, "help: swarm-sim sweep --shard p/shard-0002.json\n");
+        let help = merged.stderr.lines().last().and_then(|line| line.strip_prefix("help: swarm-sim sweep "));
+        let help = help.expect("it says what to run");
+        assert_eq!(help.ends_with("--force"), problem != " is incomplete");
+        assert_says(&sweep(&folder, help), 0, "");
+        assert_eq!(file(&folder, "p/shard-0002.jsonl"), right);
     }
-    put(&folder, "p/shard-0002.jsonl", &right);
     assert!(sweep(&folder, "--merge p").stdout.starts_with("All 6 runs meet"));
     for name in ["shard-0000.json", "shard-0001.json"] {
         let shard = file(&folder, &format!("p/{name}"));
@@ -84,7 +87,7 @@ fn results_that_do_not_belong_to_their_shard_are_not_merged() {
 }
 
 #[test]
-fn a_resumed_sweep_discards_rows_that_do_not_belong() {
+fn a_resumed_sweep_discards_rows_that_do_not_belong_only_with_force() {
     let folder = with_scenario("sweep-rows");
     let whole = sweep(&folder, "s.yaml --seeds 0..3 --out o");
     let runs = file(&folder, "o/runs.jsonl");
@@ -95,7 +98,9 @@ fn a_resumed_sweep_discards_rows_that_do_not_belong() {
         ([lines[0], lines[1], &lines[2].replace("true", "false")].concat(), "line 3 is damaged"),
     ] {
         put(&folder, "o/runs.jsonl", &wrong);
-        let resumed = sweep(&folder, "s.yaml --seeds 0..3 --out o");
+        assert_says(&sweep(&folder, "s.yaml --seeds 0..3 --out o"), 2, remark);
+        assert_eq!(file(&folder, "o/runs.jsonl"), wrong);
+        let resumed = sweep(&folder, "s.yaml --seeds 0..3 --out o --force");
         assert_says(&resumed, 0, remark);
         assert_eq!((&resumed.stdout, &file(&folder, "o/runs.jsonl")), (&whole.stdout, &runs));
     }

@@ -77,6 +77,9 @@ pub struct Inputs {
     /// If set, these flags and the files replace the numbers of [`Target::Nodes`].
     #[doc(hidden)]
     pub cluster: Option<stated::ClusterFlags>,
+    /// The user's own key for dumps, which is tried after that of the environment.
+    #[doc(hidden)]
+    pub stored_dump_key: Option<scenarios::dump::internal::Secret>,
     /// Why managers refuse the old files, once a run has shown that.
     pub(crate) old_refusal: Option<String>,
 }
@@ -206,15 +209,18 @@ fn align_with_dump(
     unknown: &mut Unknown,
 ) -> Result<Vec<Assumption>, PlanError> {
     let mut assumptions = Vec::new();
+    let from_environment = question.client.variables.get(crate::dump::KEY_VARIABLE).map(String::as_str);
+    let stored = inputs.stored_dump_key.as_ref().map(|key| key.expose());
+    let keys: Vec<&str> = from_environment.into_iter().chain(stored).filter(|key| !key.is_empty()).collect();
     name_predefined_networks(dump, &new.objects);
-    recognize(dump, &mut new.objects, &question.client.variables)?;
+    recognize(dump, &mut new.objects, &keys)?;
     if inputs.allows_unknown {
         assumptions.extend(counterpart::adopt(new, name, dump, unknown));
         assumptions.extend(take_unknown(dump, &mut new.objects, name, unknown));
     }
     if !unknown.is_empty() {
         // A digest covers the name of its label, which may have been unknown so far.
-        recognize(dump, &mut new.objects, &question.client.variables)?;
+        recognize(dump, &mut new.objects, &keys)?;
     }
     Ok(assumptions)
 }

@@ -58,11 +58,14 @@ class Options:
     """The time to repair a host. By default `"1h"`."""
     keep: str | None = None
     """With `mtbf`, the availability that each site is expected to have, such as `"99.9%"`."""
+    values: bool = False
+    """Shows the values that may be secret, such as passwords in commands."""
 
 
 def option_flags(groups: tuple[Options, ...]) -> list[str]:
     """The flags of the program for the options that are set."""
-    return [f"--{name}={value}" for group in groups for name, value in asdict(group).items() if value is not None]
+    given = [(name, value) for group in groups for name, value in asdict(group).items() if value not in (None, False)]
+    return [f"--{name}" if value is True else f"--{name}={value}" for name, value in given]
 
 
 def run(

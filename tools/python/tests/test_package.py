@@ -289,3 +289,13 @@ def test_a_stack_with_failures_has_a_figure_for_each_site() -> None:
     [swept] = sweep(stack, 1, month).table["availability_ratio{site=port 80}"].to_pylist()
     assert swept < 1
     assert swept == pytest.approx(site["availability"], abs=1e-12)
+
+
+def test_a_password_is_masked_unless_the_values_are_asked_for():
+    scenario = {
+        "name": "login",
+        "cluster": {"managers": 1},
+        "timeline": [{"at": "0s", "docker": "service create -d -e PASSWORD=hunter nginx"}],
+    }
+    assert "PASSWORD=(hidden)" in run(scenario).story
+    assert "PASSWORD=hunter" in run(scenario, Options(values=True)).story

@@ -154,9 +154,10 @@ impl CheckedResults {
         bytes: &[u8],
         digest: &str,
         cells: &[Vec<(String, String)>],
+        spellings: &[Vec<Vec<(String, String)>>],
         seeds: Range<u64>,
     ) -> Self {
-        let mut expected = seeds.flat_map(|seed| cells.iter().map(move |cell| (seed, cell))).peekable();
+        let mut expected = seeds.flat_map(|seed| (0..cells.len()).map(move |cell| (seed, cell))).peekable();
         let mut checked = CheckedResults::default();
         let mut current_seed = Results::default();
         for (index, line) in bytes.split_inclusive(|byte| *byte == b'\n').enumerate() {
@@ -165,14 +166,16 @@ impl CheckedResults {
             if parsed.is_none() && !line.ends_with(b"\n") && expected.peek().is_some() {
                 break;
             }
-            let (row, stamp) = match check(parsed, expected.peek().copied(), digest) {
+            let (mut row, stamp) = match check(parsed, expected.peek().copied(), spellings, digest) {
                 Ok(parsed) => parsed,
                 Err(kind) => {
                     checked.defect = Some(Defect { line: index + 1, kind });
                     break;
                 }
             };
-            expected.next();
+            if let Some((_, cell)) = expected.next() {
+                row.parameters = cells[cell].iter().cloned().collect();
+            }
             let version = stamp.program.as_deref().unwrap_or(FIRST_PROGRAM);
             if version != PROGRAM {
                 checked.other_version.get_or_insert_with(|| printable(version));
@@ -191,13 +194,16 @@ impl CheckedResults {
 /// Returns a line if it is the result of the expected seed and combination.
 fn check(
     line: Option<(Row, Stamp)>,
-    expected: Option<(u64, &Vec<(String, String)>)>,
+    expected: Option<(u64, usize)>,
+    spellings: &[Vec<Vec<(String, String)>>],
     digest: &str,
 ) -> Result<(Row, Stamp), DefectKind> {
     let (seed, cell) = expected.ok_or(DefectKind::Surplus)?;
     let (row, stamp) = line.ok_or(DefectKind::Damaged)?;
-    let has_values = row.parameters.len() == cell.len()
-        && cell.iter().all(|(name, value)| row.parameters.get(name) == Some(value));
+    let has_values = spellings.iter().map(|cells| &cells[cell]).any(|values| {
+        row.parameters.len() == values.len()
+            && values.iter().all(|(name, value)| row.parameters.get(name) == Some(value))
+    });
     if stamp.sweep.as_ref().is_some_and(|sweep| sweep != digest) {
         Err(DefectKind::OtherSweep)
     } else if row.seed != seed {
@@ -234,7 +240,7 @@ mod tests {
     }
 
     fn read(text: impl AsRef<[u8]>) -> CheckedResults {
-        CheckedResults::new(text.as_ref(), "ours", &cells(), 4..6)
+        CheckedResults::new(text.as_ref(), "ours", &cells(), &[cells()], 4..6)
     }
 
     #[test]

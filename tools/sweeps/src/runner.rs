@@ -107,7 +107,7 @@ impl Runner {
     /// Reads the contents of a file of results, which should have these seeds.
     #[must_use]
     pub fn read(&self, bytes: &[u8], seeds: Range<u64>) -> CheckedResults {
-        CheckedResults::new(bytes, &self.digest, &self.cells, seeds)
+        CheckedResults::new(bytes, &self.digest, &self.cells, &self.sweep.spellings_of_cells(), seeds)
     }
 
     /// True if running the first seed of some results again gives the same rows. It need not if another build of the same

@@ -249,10 +249,36 @@ impl Sweep {
         serde_json::to_string(self).expect("a sweep is data") + "\n"
     }
 
-    /// The values of all parameters in each cell.
+    /// The values of all parameters in each cell, as results show them. One that may be secret has its number instead.
     #[must_use]
     pub fn cells(&self) -> Vec<Vec<(String, String)>> {
-        combinations(&self.vary)
+        let [typed, masked] = self.spellings_of_cells();
+        if masking::is_revealed() { typed } else { masked }
+    }
+
+    /// The cells with their values as they were typed, and masked. Results can have either.
+    pub(crate) fn spellings_of_cells(&self) -> [Vec<Vec<(String, String)>>; 2] {
+        let mut masked = self.vary.clone();
+        for Varied { name, values } in &mut masked {
+            let is_used_as_secret = masking::is_secret_parameter(&self.scenario, name);
+            for (value, number) in values.iter_mut().zip(1..) {
+                if is_used_as_secret
+                    || masking::may_be_secret(name, value)
+                    || !masking::find(value).is_empty()
+                {
+                    *value = format!("(hidden-{number})");
+                }
+            }
+        }
+        [combinations(&self.vary), combinations(&masked)]
+    }
+
+    /// True if the value of a parameter may be secret.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn varies_secret(&self) -> bool {
+        let [typed, masked] = self.spellings_of_cells();
+        typed != masked
     }
 
     /// The seeds.
@@ -287,7 +313,8 @@ impl Sweep {
     /// True if its JSON has more than the text of a scenario: a stack, other files or environment variables.
     #[must_use]
     pub fn may_contain_secrets(&self) -> bool {
-        self.is_stack || !self.files.is_empty() || !self.variables.is_empty()
+        let has_other_inputs = self.is_stack || !self.files.is_empty() || !self.variables.is_empty();
+        has_other_inputs || self.varies_secret() || masking::may_contain_secret(&self.scenario)
     }
 
     /// A copy of the sweep with a digest instead of everything that may be secret or depend on the machine.
@@ -431,7 +458,7 @@ impl Sweep {
                 SweepError::Scenario(errors.typed_with("--vary"))
             })
         };
-        self.cells().into_iter().map(scenario).collect()
+        combinations(&self.vary).into_iter().map(scenario).collect()
     }
 }
 

@@ -53,7 +53,7 @@ impl Sequel<'_> {
         });
         file.as_object_mut()?.extend(keys.as_object()?.clone());
         Some(format!(
-            "{WITNESS_MARK} They replace or remove it: rename it to keep it.\n{}",
+            "{WITNESS_MARK} They replace or remove it, unless you edit or rename it.\n{}",
             yaml::file(&file)
         ))
     }

@@ -8,6 +8,7 @@
 //! | `{"ask": "without", "text", "label", "seed", "entries"}` | `{"run"}` without the entries of the timeline that have these indices |
 //! | `{"ask": "figure", "text"}` | `{"run"}` for a figure of the essay, which also has `messages` |
 //! | `{"ask": "extract", "text", "label", "seed", "at", "pasted"}` | `{"commands": [{"host", "text", "is_skipped", "remarks"}]}` of a tutorial that is pasted at that time; `null` for plain commands |
+//! | `{"ask": "secrets", "texts"}` | `{"secrets"}`: for each script or scenario, whether it may contain a secret |
 //!
 //! `live.rs`, `missions.rs` and `levels.rs` have further questions. `add` is a list of entries for the timeline, and `lang` the language of the run's sentences. If something is wrong, the answer is `{"problem"}`.
 use reports::locale::Locale;
@@ -61,6 +62,9 @@ enum Question {
         lang: Option<String>,
     },
     Extract(Pasted),
+    Secrets {
+        texts: Vec<String>,
+    },
 }
 
 /// Answers a question of the page, and keeps nothing. Commands of scenarios see the files of `client`.
@@ -102,6 +106,10 @@ impl Sessions {
             }
             Ok(Question::Figure { text, lang }) => figure(&text, lang.as_deref(), client),
             Ok(Question::Extract(pasted)) => pasted.commands(client),
+            Ok(Question::Secrets { texts }) => {
+                let secrets: Vec<bool> = texts.iter().map(|text| masking::may_contain_secret(text)).collect();
+                Ok(json!({ "secrets": secrets }).to_string())
+            }
             Err(error) => Err(format!("this is not a question of the page: {error}")),
         };
         answered.unwrap_or_else(|problem| json!({ "problem": problem }).to_string())

@@ -27,6 +27,9 @@ pub mod internal {
 
     pub use crate::levels::SANDBOX;
 
+    /// The bundled page without any data.
+    pub const PAGE: &str = crate::PAGE;
+
     /// The title of the bundled page, and the element in which the player draws.
     pub(crate) const TITLE: &str = "<title>swarm-sim</title>";
     pub(crate) const PLAYER: &str = "<div id=\"app\">";

@@ -75,7 +75,7 @@ impl StackArgs {
                     true => deploy_with_placeholders(&stack, &files, &client),
                     false => deploy_of_files(&stack, &files, &client),
                 };
-                let (read, mut deploy) = deploy.map_err(refusal)?;
+                let (read, mut deploy) = deploy.map_err(|error| refusal(error.masked(&files)))?;
                 if let Some(kept) = surroundings.stack_files {
                     kept.replace(Some((files, read)));
                 }
@@ -119,9 +119,8 @@ impl StackArgs {
             }
             StackArgs::Config { compose_file, .. } => {
                 let (files, client) = read(&compose_file, surroundings)?;
-                StackCommand::Config {
-                    text: Stack::read_with(&files, &client, None).map_err(refusal)?.to_yaml(),
-                }
+                let stack = Stack::read_with(&files, &client, None);
+                StackCommand::Config { text: stack.map_err(|error| refusal(error.masked(&files)))?.to_yaml() }
             }
         })
     }

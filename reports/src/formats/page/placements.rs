@@ -206,8 +206,11 @@ fn node_json(standing: &NodeStanding, constraints: &[Constraint], run: &Run<'_>)
     let seed = run.view.seed();
     let broken = constraints.iter().position(|constraint| !constraint.holds_for(node, seed));
     let labels = &node.spec.annotations.labels;
-    let listed: Vec<String> =
-        labels.iter().take(LABELS_MAX).map(|(name, value)| format!("{name}={value}")).collect();
+    let listed: Vec<String> = labels
+        .iter()
+        .take(LABELS_MAX)
+        .map(|(name, value)| format!("{name}={}", masking::mask_value(name, value)))
+        .collect();
     json!([
         node.host.index(),
         node.status.state.name(),

@@ -5,9 +5,13 @@ use super::wrap::is_unit;
 #[must_use]
 pub fn shortened(text: &str) -> String {
     const CHARACTERS_MAX: usize = 300;
-    text.char_indices()
-        .nth(CHARACTERS_MAX)
-        .map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+    let end = |text: &str| text.char_indices().nth(CHARACTERS_MAX).map(|(end, _)| end);
+    if end(text).is_none() {
+        return text.to_owned();
+    }
+    // Half a secret could not be recognized later.
+    let text = masking::mask(text);
+    end(&text).map_or_else(|| text.to_string(), |end| format!("{}…", &text[..end]))
 }
 
 /// Wraps a text. A longer word has a line of its own, and a number keeps its unit.

@@ -39,7 +39,13 @@ fn node_flags(command: Option<&DockerCommand>) -> Vec<String> {
     let Some(DockerCommand::Node(NodeCommand::Update { change, .. })) = command else { return Vec::new() };
     let mut flags = Vec::new();
     flags.extend(change.availability.map(|to| format!("--availability {}", to.name().to_ascii_lowercase())));
-    flags.extend(change.labels.add.iter().map(|(name, value)| format!("--label-add {name}={value}")));
+    flags.extend(
+        change
+            .labels
+            .add
+            .iter()
+            .map(|(name, value)| format!("--label-add {name}={}", masking::mask_value(name, value))),
+    );
     flags.extend(change.labels.remove.iter().map(|name| format!("--label-rm {name}")));
     flags
 }

@@ -74,7 +74,8 @@ impl<'a> Job<'a> {
 
     pub(super) fn statement(&mut self, statement: &Statement) -> Outcome {
         let parsed = statement.parsed.as_ref();
-        self.exchange.line.clone_from(parsed.map_or(&statement.first_line, |parsed| &parsed.shown));
+        self.exchange.line =
+            masking::mask(parsed.map_or(&statement.first_line, |parsed| &parsed.shown)).into_owned();
         self.pasted_output.clone_from(&statement.pasted_output);
         self.is_of_page = statement.is_of_page;
         self.joins_as = statement.joins_as;

@@ -254,15 +254,24 @@ pub(super) fn read_exit(reader: &mut Reader<'_>, file: &ExitFile) -> Option<Exit
 
 /// An image with the key `health` has a health check, with docker's defaults for what is not given.
 fn read_health(reader: &mut Reader<'_>, file: &HealthFile) -> HealthBehaviour {
+    // As in a Dockerfile, zero stands for the default.
+    let mut interval = |text: &Option<_>, key| {
+        reader.given(text, key, |reader, text, at| match reader.duration(text, at)? {
+            zero if zero.is_zero() => Some(zero),
+            _ => reader.check_interval(text, at),
+        })
+    };
+    let (interval, start_interval) =
+        (interval(&file.interval, "interval"), interval(&file.start_interval, "start_interval"));
     let mut duration = |text: &Option<_>, key| reader.given(text, key, Reader::duration);
     let healthy_after = duration(&file.after, "after").unwrap_or_default();
     let unhealthy_after = duration(&file.until, "until");
     let check = HealthConfig {
         test: vec!["CMD".to_owned()],
-        interval: duration(&file.interval, "interval"),
+        interval,
         timeout: duration(&file.timeout, "timeout"),
         start_period: duration(&file.start_period, "start_period"),
-        start_interval: duration(&file.start_interval, "start_interval"),
+        start_interval,
         retries: 0,
     };
     let retries = reader.given(&file.retries, "retries", number("number of retries", u64::from(u32::MAX)));

@@ -41,7 +41,7 @@ pub(crate) fn with_flags(
 /// Settings with those of a text: what a file has between the braces after `kubernetes:`.
 pub(crate) fn changed(mut settings: Settings, text: &str) -> Result<Settings, ScenarioErrors> {
     let text = format!("{{ {text} }}");
-    let source = SourceText::new("kubernetes", &text);
+    let source = SourceText::typed("kubernetes", &text);
     let file = parse::table::<KubernetesFile>(&text, &source)?;
     let mut reader = Reader::new(&source);
     apply(&mut settings, &mut reader, &file.value);

@@ -6,6 +6,8 @@ use super::reader::Reader;
 use super::timeline::ResolvedTimeline;
 use crate::limits;
 
+const QUICK_ANSWER: SimDuration = SimDuration::from_millis(1);
+
 /// Reports the first source with which the total exceeds a limit. Requests after `until` are never sent.
 pub(super) fn check(reader: &mut Reader<'_>, timeline: &ResolvedTimeline, until: SimTime) {
     let limit_of_run = if reader.extensions.fast_forward.is_some() {
@@ -36,11 +38,15 @@ pub(super) fn check(reader: &mut Reader<'_>, timeline: &ResolvedTimeline, until:
     }
 }
 
-/// The requests that a source with a rate sends in a time.
+/// The requests that a source sends in a time. Users count as if every answer came quickly.
 fn requests_in(source: &Traffic, time: SimDuration) -> u64 {
     match source.load {
         Load::Constant(interval) | Load::Poisson(interval) => time.as_nanos() / interval.as_nanos().max(1),
-        Load::Users { .. } | Load::OnDemand => 0,
+        Load::Users { users, think } => {
+            let cycle = think.mean().as_nanos().saturating_add(QUICK_ANSWER.as_nanos());
+            (time.as_nanos() / cycle).saturating_mul(users.into())
+        }
+        Load::OnDemand => 0,
     }
 }
 

@@ -310,6 +310,20 @@ impl<'a> Reader<'a> {
         self.unit(text, at, |text| units::duration(text).and_then(zero))
     }
 
+    /// The time between two checks. Docker has the same minimum for health checks.
+    pub(super) fn check_interval(&mut self, text: &str, at: &Location) -> Option<SimDuration> {
+        const MIN: SimDuration = SimDuration::from_millis(1);
+        let interval = self.positive_duration(text, at)?;
+        if interval < MIN {
+            return self.reject(
+                at,
+                Problem::Contradiction("the interval is too short"),
+                "write at least `1ms`",
+            );
+        }
+        Some(interval)
+    }
+
     /// A time since the start.
     pub(super) fn time(&mut self, text: &str, at: &Location) -> Option<SimTime> {
         Some(SimTime::ZERO + self.duration(text, at)?)

@@ -55,7 +55,7 @@ pub(super) fn apply_flags<T: FromNode>(
         let value = if ["", "~", "null"].contains(&value.trim()) { "\"\"" } else { value };
         let text = format!("{{ {key}: {value} }}");
         let flag = format!("--set {name}={value}");
-        let source = SourceText::new(&flag, &text);
+        let source = SourceText::typed(&flag, &text);
         let mut flag_reader = Reader::new(&source);
         match parse::table(&text, &source) {
             Ok(file) => apply(&mut flag_reader, &file.value),

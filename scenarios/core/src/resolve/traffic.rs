@@ -234,7 +234,7 @@ fn origin(reader: &mut Reader<'_>, file: &TrafficFile, names: &PlaceNames, at: &
 
 fn check_of(reader: &mut Reader<'_>, file: &Spanned<CheckFile>) -> EntryCheck {
     let CheckFile { every, falls, rises } = &file.value;
-    let every = reader.given(every, "every", Reader::positive_duration);
+    let every = reader.given(every, "every", Reader::check_interval);
     let mut count =
         |text: &Option<YamlText>, key| reader.given(text, key, positive("number of checks", 1_000));
     let falls = count(falls, "falls");

@@ -1,8 +1,8 @@
 //! Conceals command lines. What stays readable tells which program runs and how a proxy is set up: the names of long
 //! flags, the programs of known images, and the outline of a shell script.
+use masking::credential_ends;
 use scenarios_core::known_images;
 
-use super::readable::credential_ends;
 use super::{HIDDEN, proxies};
 
 const SHELLS: [&str; 4] = ["sh", "bash", "ash", "dash"];

@@ -61,6 +61,12 @@ pub fn conceal(dump: &mut Dump, digest: Digest<'_>, addresses: &Addresses) {
     for config in dump.configs.iter_mut().filter(|config| !config.data.is_empty()) {
         config.data = digest(CONFIG, &config.data).into_bytes();
     }
+    // A stack that is planned later may ask for any label of a node, so only clear credentials become digests.
+    let is_credential = |name: &str, value: &str| {
+        masking::is_unmistakable(name) && masking::may_be_secret(name, value)
+            || !masking::find(value).is_empty() && value.contains('@')
+    };
+    replace_node_labels(dump, is_credential, |name, value| digest(name, value.as_bytes()));
     let nodes = dump.nodes.iter_mut().map(|node| &mut node.status.message);
     let updates = dump
         .services
@@ -70,6 +76,27 @@ pub fn conceal(dump: &mut Dump, digest: Digest<'_>, addresses: &Addresses) {
     let tasks = dump.tasks.iter_mut().map(|task| &mut task.status.message);
     for message in nodes.chain(updates).chain(tasks) {
         *message = Some(readable_error(message)).filter(|readable| readable != HIDDEN).unwrap_or_default();
+    }
+}
+
+/// Replaces the values of those labels of nodes that `is_secret` selects by name and value.
+pub(super) fn replace_node_labels(
+    dump: &mut Dump,
+    is_secret: impl Fn(&str, &str) -> bool,
+    replacement: impl Fn(&str, &str) -> String,
+) {
+    let placements = dump.services.iter().map(|service| &service.spec.task_template.placement);
+    let constraints: Vec<&String> = placements.flat_map(|placement| &placement.constraints).collect();
+    for node in &mut dump.nodes {
+        for (name, value) in node.spec.labels.iter_mut().chain(&mut node.description.engine.labels) {
+            // A value that a constraint asks for decides where tasks run, and stands in the file anyway.
+            let is_asked = constraints
+                .iter()
+                .any(|constraint| constraint.contains(name) && constraint.contains(&*value));
+            if !is_asked && is_secret(name, value) {
+                *value = replacement(name, value);
+            }
+        }
     }
 }
 

@@ -2,11 +2,11 @@
 //!
 //! This hides what is known to be secret, whereas `readable_error` keeps what is known to be harmless. Only the latter is fit for
 //! output that may be stored or shared.
+use masking::credential_ends;
 use sim_core::kernel::SortedSet;
 use stacks::api::ServiceSpec;
 
 use super::proxies::LabelReaders;
-use super::readable::credential_ends;
 use super::remove::remover;
 use super::{HIDDEN, Secret, visit_service};
 use crate::errors::readable_error;

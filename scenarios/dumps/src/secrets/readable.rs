@@ -63,29 +63,6 @@ pub fn readable_name(name: &str) -> String {
     split_name(name).map_or_else(|| name.to_owned(), |(start, _)| format!("{start}{HIDDEN}"))
 }
 
-/// Where the words for credentials in a name end.
-pub(super) fn credential_ends(name: &str) -> Vec<usize> {
-    // Of those that begin alike, the longer ones come first.
-    const WORDS: [&str; 12] = [
-        "password",
-        "passwd",
-        "passphrase",
-        "pass",
-        "pwd",
-        "secret",
-        "token",
-        "key",
-        "credentials",
-        "credential",
-        "authentication",
-        "auth",
-    ];
-    let name = name.to_ascii_lowercase();
-    let end =
-        |at: usize| WORDS.iter().find(|word| name[at..].starts_with(**word)).map(|word| at + word.len());
-    name.char_indices().filter_map(|(at, _)| end(at)).collect()
-}
-
 /// True for settings whose values cannot be secret.
 fn is_printable(path: &str) -> bool {
     const EXACT: [&str; 14] = [

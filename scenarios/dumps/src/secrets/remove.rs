@@ -1,9 +1,10 @@
 //! What an import removes: the values that a dump replaces by digests, and credentials in the labels of nodes.
+use masking::credential_ends;
 use stacks::api::ServiceSpec;
 
-use super::conceal::{Addresses, concealer};
+use super::conceal::{Addresses, concealer, replace_node_labels};
 use super::proxies::LabelReaders;
-use super::readable::{credential_ends, is_place};
+use super::readable::is_place;
 use super::{Place, Secret, places};
 use crate::Dump;
 
@@ -26,20 +27,11 @@ pub(crate) fn from_all_but_specs(original: &Dump, readers: &LabelReaders) -> Dum
     places::visit_all_but_specs(&mut dump, &mut remover(readers));
     dump.secrets.iter_mut().for_each(|secret| secret.data.clear());
     dump.configs.iter_mut().for_each(|config| config.data.clear());
-    let placements = original.services.iter().map(|service| &service.spec.task_template.placement);
-    let constraints: Vec<&String> = placements.flat_map(|placement| &placement.constraints).collect();
-    for node in &mut dump.nodes {
-        for (name, value) in node.spec.labels.iter_mut().chain(&mut node.description.engine.labels) {
-            // A value that a constraint asks for decides where tasks run, and stands in the file anyway.
-            let is_asked = constraints
-                .iter()
-                .any(|constraint| constraint.contains(name) && constraint.contains(&*value));
-            let may_be_secret = !credential_ends(name).is_empty() || !value.split(',').all(is_place);
-            if may_be_secret && !is_asked && !matches!(value.as_str(), "" | "true" | "false") {
-                REMOVED.clone_into(value);
-            }
-        }
-    }
+    let may_be_secret = |name: &str, value: &str| {
+        let is_suspect = !credential_ends(name).is_empty() || !value.split(',').all(is_place);
+        is_suspect && !matches!(value, "" | "true" | "false")
+    };
+    replace_node_labels(&mut dump, may_be_secret, |_, _| REMOVED.to_owned());
     dump
 }
 

@@ -39,7 +39,8 @@ impl RunObserver for CaseObserver {
         self.moments.add(record);
         self.steps.fact(record, objects);
         if let Fact::Command { command, line, .. } = &record.fact {
-            self.unanswered.insert(*command, SentCommand { at: record.time, line: line.to_string() });
+            self.unanswered
+                .insert(*command, SentCommand { at: record.time, line: masking::mask(line).into_owned() });
         } else if let Fact::Answer { command, exit, .. } = &record.fact {
             self.failed_commands.extend(self.unanswered.remove(command).filter(|_| *exit != 0));
         }

@@ -58,7 +58,7 @@ pub struct Exchange {
     /// The hostname of the container in which it was typed.
     #[doc(hidden)]
     pub container: Option<String>,
-    /// What was typed, without here-documents and without what is piped into a secret.
+    /// What was typed, without here-documents and with secrets masked.
     pub line: String,
     /// What the terminal showed, in order.
     pub output: Vec<Printed>,

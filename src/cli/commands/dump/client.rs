@@ -8,7 +8,7 @@ use scenarios::limits;
 
 use super::failure::Failure;
 use crate::arguments::EngineArguments;
-use crate::child;
+use crate::children;
 
 /// How much of docker's standard error is kept.
 const ERROR_BYTES_MAX: u64 = 4096;
@@ -123,7 +123,8 @@ impl Docker {
             Failure::new(Unread::Failed, &format!("cannot read the output of `{read}`: {error}"))
         };
         let Output { status, stdout, stderr } =
-            child::output_within(timeout, child, &limits::DUMP_FILES, ERROR_BYTES_MAX).map_err(unreadable)?;
+            children::output_within(timeout, child, &limits::DUMP_FILES, ERROR_BYTES_MAX)
+                .map_err(unreadable)?;
         let stderr = String::from_utf8_lossy(&stderr).into_owned();
         Ok(Answer { read, has_succeeded: status.success(), stdout, stderr })
     }

@@ -168,6 +168,7 @@ fn collect(path: &Path, paths: &mut Vec<PathBuf>) -> Result<(), CliError> {
 /// The text of a solution, or why there is none. One bad file does not keep the others from being checked.
 fn read(path: &Path, locale: Locale) -> Result<String, String> {
     let bytes = files::read_regular(path, &limits::SOLUTION_FILE)
+        .inspect(|bytes| crate::secrets::learn_file(bytes))
         .map_err(|error| say!(locale, "mission-unreadable", problem = error.to_string()))?;
     let text = text_of(&bytes, "").ok().or_else(|| in_legacy_encoding(&bytes));
     let text = text.filter(|text| !text.contains('\0'));

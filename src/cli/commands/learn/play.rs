@@ -405,10 +405,7 @@ impl Game<'_> {
 
     /// Writes a solution to a new file. If that fails, the mission goes on.
     fn write(&self, file: &str, solution: &str) -> Result<bool, CliError> {
-        let written = match Path::new(file).symlink_metadata() {
-            Ok(_) => Err(CliError::refused(format!("{file} already exists"), "choose another name")),
-            Err(_) => files::write(Path::new(file), solution),
-        };
+        let written = files::write(files::Output::work(Path::new(file)), solution);
         match &written {
             Ok(()) => output::print(&prose::paragraph("", &say!(self.locale, "mission-saved", file)))?,
             Err(error) => output::print_failure(error),

@@ -5,7 +5,7 @@ use scenarios::limits;
 
 use crate::examples::FILES;
 use crate::failure::CliError;
-use crate::files::{Transaction, check_folder, read_regular};
+use crate::files::{Content, Output, Transaction, check_folder, read_regular};
 use crate::output;
 
 /// Writes the examples that the folder lacks, and says what it has done. Existing files stay as they are.
@@ -18,7 +18,7 @@ pub(super) fn write(folder: &Path) -> Result<(), CliError> {
         // A symbolic link counts as an existing file, even if its target is missing.
         if path.symlink_metadata().is_err() {
             transaction.create_folder(path.parent().unwrap_or(folder))?;
-            transaction.write(&path, text)?;
+            transaction.write(Output::work(&path).with(Content::Public), text)?;
             written += 1;
         } else if !read_regular(&path, &limits::SCENARIO_FILE).is_ok_and(|bytes| bytes == text.as_bytes()) {
             differing.push(path);

@@ -6,7 +6,7 @@ use std::{env, io};
 use scenarios::limits::{self, Limit};
 use scenarios::shell::quote_for_terminal;
 
-use crate::child;
+use crate::children;
 use crate::failure::CliError;
 use crate::files::canonical;
 
@@ -120,7 +120,7 @@ fn text(folder: &Path, arguments: &[&str]) -> Result<Result<String, String>, Cli
 fn command(folder: &Path) -> Command {
     let mut command = Command::new("git");
     command.arg("-C").arg(folder).env("GIT_TERMINAL_PROMPT", "0").env("GIT_OPTIONAL_LOCKS", "0");
-    for name in child::HOOK_VARIABLES {
+    for name in children::HOOK_VARIABLES {
         command.env_remove(name);
     }
     // Only these variables lead from the work tree of a bare repository to it.
@@ -136,7 +136,7 @@ fn command(folder: &Path) -> Command {
 
 fn run(command: &mut Command, limit: &'static Limit) -> io::Result<Result<Vec<u8>, String>> {
     let child = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
-    let Output { status, stdout, stderr } = child::output(child, limit, ERROR_BYTES_MAX)?;
+    let Output { status, stdout, stderr } = children::output(child, limit, ERROR_BYTES_MAX)?;
     let error = String::from_utf8_lossy(&stderr);
     let error = error.lines().next().unwrap_or_default().trim_start_matches("fatal: ");
     Ok(if status.success() { Ok(stdout) } else { Err(error.to_owned()) })

@@ -1,6 +1,4 @@
 //! The files of `--report`.
-use std::path::Path;
-
 use reports::internal::{
     ErrorBudget, HARM_CHART, Part, Report, RunAnswer, Section, Topic, harm_chart, needed_lookback,
     report_for_page, write_open_metrics_from,
@@ -13,29 +11,16 @@ use sim_core::kernel::SimTime;
 use sim_core::model::ObjectId;
 use sim_core::record::Keep;
 
+use super::folder::{METRICS_CSV, METRICS_JSON, OPEN_METRICS, PAGE, ReportFolder};
 use super::{ProgressAndTrace, RunExtras, simulate, tables};
 use crate::arguments::StartTime;
 use crate::failure::CliError;
-use crate::files::{self, Transaction};
-use crate::output;
+use crate::files::Transaction;
 use crate::progress::{RunBar, Steps};
+use crate::{output, secrets};
 
-const METRICS_JSON: &str = "metrics.json";
-const METRICS_CSV: &str = "metrics.csv";
-const OPEN_METRICS: &str = "metrics.txt";
-pub(super) const PAGE: &str = "report.html";
 /// The page leaves this chart out, because its incidents have the same bars.
 const RECOVERIES_CHART: &str = "recoveries.svg";
-
-/// The files that a report may write in this folder.
-pub(super) fn names(folder: &Path) -> Vec<String> {
-    [PAGE, METRICS_JSON, METRICS_CSV, OPEN_METRICS, HARM_CHART]
-        .into_iter()
-        .chain(CHARTS.iter().map(|chart| chart.file))
-        .map(str::to_owned)
-        .chain(tables::names(folder))
-        .collect()
-}
 
 /// What the page of a run opens on, without its charts.
 pub(super) fn document(answer: &RunAnswer<'_>, extras: &RunExtras, locale: Locale) -> Report {
@@ -57,22 +42,19 @@ pub(super) fn document(answer: &RunAnswer<'_>, extras: &RunExtras, locale: Local
 /// Adds all files to a transaction. The page has the document, the charts, and the player with its data.
 pub(super) fn write_files(
     transaction: &mut Transaction,
-    folder: &Path,
+    folder: &ReportFolder<'_>,
     (scenario, answer): (&Scenario, &RunAnswer<'_>),
     (mut document, data): (Report, &str),
     start_time: Option<StartTime>,
 ) -> Result<(), CliError> {
     let run = answer.run();
-    transaction.create_folder(folder)?;
-    let had_report = files::is_report(folder);
-    for path in files::entries(folder)?.iter().filter(|path| files::is_abandoned(path)) {
-        transaction.remove(path)?;
-    }
-    transaction.write_with(&folder.join(METRICS_JSON), |out| write_metrics_json(run, out))?;
-    transaction.write_with(&folder.join(METRICS_CSV), |out| write_metrics_csv(run.recording, out))?;
+    transaction.create_folder(folder.path)?;
+    transaction.remove_abandoned(folder.path)?;
+    transaction.write_with(folder.output(METRICS_JSON), |out| write_metrics_json(run, out))?;
+    transaction.write_with(folder.output(METRICS_CSV), |out| write_metrics_csv(run.recording, out))?;
     let start = start_time.map_or(0, |start| start.unix_seconds(run.recording.ended));
     transaction
-        .write_with(&folder.join(OPEN_METRICS), |out| write_open_metrics_from(run.recording, start, out))?;
+        .write_with(folder.output(OPEN_METRICS), |out| write_open_metrics_from(run.recording, start, out))?;
     if let Some(lookback) = needed_lookback(run.recording) {
         let flag = format!("--query.lookback-delta={}s", lookback.as_secs());
         output::print_remark(&format!("{OPEN_METRICS} has long steps: start Prometheus with {flag}"));
@@ -85,20 +67,24 @@ pub(super) fn write_files(
     });
     let mut charts = Vec::new();
     for (name, meaning, svg) in std::iter::once(harm).chain(others) {
-        let file = folder.join(name);
+        let file = folder.output(name);
         match svg {
             Some(svg) => {
-                transaction.write(&file, &svg)?;
+                transaction.write(file, &svg)?;
                 if name != RECOVERIES_CHART {
                     charts.push(Part::Chart { meaning, svg });
                 }
             }
-            None if had_report => transaction.remove_chart(&file)?,
-            None => {}
+            // A chart of an earlier run would be taken for one of this run.
+            None => transaction.remove_if_own(file),
         }
     }
     document.sections.push(Section::new(Topic::Charts, charts));
-    transaction.write(&folder.join(PAGE), &viewer::internal::page_with_report(&document, data))
+
+    // The page may compress its data, where the writer cannot see a secret.
+    secrets::allow(viewer::internal::PAGE);
+    transaction
+        .write(folder.output(PAGE), &viewer::internal::page_with_report(&document, &secrets::mask(data)))
 }
 
 /// What the objectives for the whole run allow each service.

@@ -5,6 +5,7 @@ use std::path::Path;
 use reports::internal::{DataTable, TABLES_JSON_HEADER, data_tables, write_tables_json};
 use sim_core::Recording;
 
+use super::folder::ReportFolder;
 use crate::failure::CliError;
 use crate::files::{self, Transaction};
 use crate::output;
@@ -23,18 +24,18 @@ pub(super) fn names(folder: &Path) -> impl Iterator<Item = String> {
 /// Writes all tables, also the empty ones, so that a script can read the report of any run.
 pub(super) fn write_files(
     transaction: &mut Transaction,
-    folder: &Path,
+    folder: &ReportFolder<'_>,
     recording: &Recording,
 ) -> Result<(), CliError> {
     for file in TableFile::all() {
-        let path = folder.join(file.name());
-        if file.is_taken(folder) {
+        let output = folder.output(&file.name());
+        if file.is_taken(folder.path) {
             output::print_remark(&format!(
                 "{} was not replaced, because it is not from a report: move it, or choose another folder",
-                path.display()
+                output.path().display()
             ));
         } else {
-            transaction.write_with(&path, |out| file.write(recording, out))?;
+            transaction.write_with(output, |out| file.write(recording, out))?;
         }
     }
     Ok(())

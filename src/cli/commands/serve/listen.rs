@@ -1,4 +1,5 @@
-//! The addresses of the hosts: a socket for each, and a port for the first one and the page.
+//! The addresses of the hosts: a socket for each, and a port for the first one and the page. Every user of the machine can reach that
+//! port, so it needs a token unless it was asked for.
 use std::net::Ipv4Addr;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
@@ -15,7 +16,7 @@ use super::{Served, tls};
 use crate::arguments::ServeArguments;
 use crate::failure::CliError;
 use crate::files::Temporary;
-use crate::{output, signals};
+use crate::{output, random, signals};
 
 /// Serves all hosts until it is interrupted.
 pub(super) async fn until_interrupted(
@@ -49,15 +50,18 @@ pub(super) async fn until_interrupted(
         ));
     }
     let permits = Arc::new(Semaphore::new(CONNECTIONS_MAX));
-    tokio::spawn(serve(listener, router(served, first, reach), Arc::clone(&permits), tls));
+    let is_asked_for = arguments.address.is_some() || arguments.port.is_some() || arguments.tls.tlsverify;
+    let token = if is_asked_for { None } else { Some(random::token()?) };
+    let base = token.as_ref().map_or_else(|| page.to_string(), |token| format!("{page}/{token}"));
+    tokio::spawn(serve(listener, router(served, first, reach, token), Arc::clone(&permits), tls));
     let sockets = listen_on_sockets(served, &hosts, arguments, &permits)?;
     let docker_host = match &sockets {
         Some(sockets) => format!("unix://{}", socket_path(sockets.folder.path(), &hosts[0].1).display()),
-        None => format!("tcp://{page}"),
+        None => format!("tcp://{base}"),
     };
     output::print_plain(&format!("export DOCKER_HOST={}\n", quote_for_terminal(&docker_host)))?;
     output::print_remark(&format!(
-        "Paste this line into another terminal, and use docker there. To watch: {scheme}://{page}/simulator/"
+        "Paste this line into another terminal, and use docker there. To watch: {scheme}://{base}/simulator/"
     ));
     if let Some(sockets) = &sockets {
         let all = sockets.folder.path().display();
@@ -110,7 +114,7 @@ fn listen_on_sockets(
         let (file, listener) = Temporary::socket(&socket).map_err(failure(&socket))?;
         files.push(file);
         fs::set_permissions(&socket, Permissions::from_mode(0o600)).map_err(failure(&socket))?;
-        tokio::spawn(serve(listener, router(served, *id, Reach::User), Arc::clone(permits), None));
+        tokio::spawn(serve(listener, router(served, *id, Reach::User, None), Arc::clone(permits), None));
     }
     Ok(Some(Sockets { _files: files, folder }))
 }

@@ -7,6 +7,7 @@ use axum::extract::State;
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::response::{IntoResponse, Response};
 use daemon::{Caller, Reply, Request, Session};
+use ring::digest::{SHA256, digest};
 use sim_core::model::HostId;
 
 use super::connections::ConnectionNumber;
@@ -21,23 +22,31 @@ const POLL_INTERVAL: Duration = Duration::from_millis(20);
 pub(super) const INTERNAL_ERROR: &str =
     "internal error of the simulator; `swarm-sim ctl save FILE` saves the session for a bug report";
 
+const NO_TOKEN: &str = "use the address that `swarm-sim serve` has printed, with its token; `--port` opens a port that needs none\n";
+
 /// The address of one host.
 #[derive(Clone)]
 struct Address {
     served: Arc<Served>,
     host: HostId,
     reach: Reach,
+    /// What every path has to begin with.
+    token: Option<String>,
 }
 
 /// All routes of an address.
-pub(super) fn router(served: &Arc<Served>, host: HostId, reach: Reach) -> Router {
-    Router::new().fallback(answer).with_state(Address { served: Arc::clone(served), host, reach })
+pub(super) fn router(served: &Arc<Served>, host: HostId, reach: Reach, token: Option<String>) -> Router {
+    Router::new().fallback(answer).with_state(Address { served: Arc::clone(served), host, reach, token })
 }
 
 async fn answer(State(address): State<Address>, mut request: axum::extract::Request) -> Response {
     if let Some(refusal) = refusal(request.headers(), address.reach) {
         return (StatusCode::FORBIDDEN, refusal).into_response();
     }
+    let whole_target = request.uri().path_and_query().map_or("/", |target| target.as_str());
+    let Some(target) = after_token(whole_target, address.token.as_deref()).map(str::to_owned) else {
+        return (StatusCode::FORBIDDEN, NO_TOKEN).into_response();
+    };
     // `docker exec` and `docker attach` hijack the connection. Other clients offer HTTP/2 here.
     let offered = request.headers().get(header::UPGRADE);
     let is_for_output = offered.is_some_and(|offered| offered.as_bytes().eq_ignore_ascii_case(b"tcp"));
@@ -47,7 +56,6 @@ async fn answer(State(address): State<Address>, mut request: axum::extract::Requ
         Ok(body) => body,
         Err(refusal) => return to_http(&refusal, false),
     };
-    let target = parts.uri.path_and_query().map_or("/", |target| target.as_str()).to_owned();
     if let Some(path) = target.strip_prefix("/simulator") {
         return simulator::answer(&address.served, path, &parts, body).await;
     }
@@ -103,6 +111,15 @@ async fn answer(State(address): State<Address>, mut request: axum::extract::Requ
         },
         None => to_http(&daemon::Response::error(500, INTERNAL_ERROR), is_head),
     }
+}
+
+/// The target of a request without the token of its address. `None` if it lacks that.
+fn after_token<'a>(target: &'a str, token: Option<&str>) -> Option<&'a str> {
+    let Some(token) = token else { return Some(target) };
+    let (given, rest) = target.strip_prefix('/')?.split_at_checked(token.len())?;
+    // The time that it takes to compare digests tells nothing about the token.
+    let [given, token] = [given, token].map(|text| digest(&SHA256, text.as_bytes()));
+    (given.as_ref() == token.as_ref() && rest.starts_with('/')).then_some(rest)
 }
 
 /// True with `Prefer: wait=0` (RFC 7240), for a client that would have to let time pass itself.

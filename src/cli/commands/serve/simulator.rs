@@ -32,7 +32,14 @@ pub(super) async fn answer(served: &Arc<Served>, target: &str, request: &Parts, 
             let wants_json = request.headers.get(header::ACCEPT).is_some_and(|kind| kind == JSON);
             control(served, body.trim_start().to_owned(), wants_json.then_some(locale)).await
         }
-        "/" => Some(([(header::CONTENT_TYPE, "text/html; charset=utf-8")], session_page()).into_response()),
+        "/" => {
+            // The address of the page can have a token.
+            let headers = [
+                (header::CONTENT_TYPE, "text/html; charset=utf-8"),
+                (header::REFERRER_POLICY, "same-origin"),
+            ];
+            Some((headers, session_page()).into_response())
+        }
         "/time" => served.ask(|session| session.cluster().now().as_nanos().to_string()).await.map(as_json),
         "/run" => served.ask(move |session| session.page_in(locale)).await.map(as_json),
         // No question reads files here, so the two routes of the page are the same.

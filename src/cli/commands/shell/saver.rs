@@ -14,6 +14,7 @@ use sim_core::kernel::SimTime;
 
 use crate::arguments::ShellArguments;
 use crate::failure::CliError;
+use crate::files::Output;
 use crate::{files, output, signals};
 
 /// The shortest pause between two saves in the background.
@@ -30,9 +31,6 @@ struct State {
     path: Option<PathBuf>,
     /// The name of the scenario in which the session began.
     scenario: String,
-    force: bool,
-    /// The canonical paths that this session has written, and may write again.
-    written: Vec<PathBuf>,
     latest: Option<Snapshot>,
     /// True if the file of `--save` is older than `latest`.
     is_outdated: bool,
@@ -52,8 +50,6 @@ impl Saver {
         let saver = Saver(Arc::new(Mutex::new(State {
             path: arguments.save.clone(),
             scenario: arguments.file.clone().unwrap_or_default(),
-            force: arguments.force,
-            written: Vec::new(),
             latest: None,
             is_outdated: false,
         })));
@@ -123,7 +119,7 @@ impl Saver {
             let start = Instant::now();
             // A stream can be written only once, and a later line of the script may read a file that `--force` replaces.
             let is_free =
-                |path: &Path| !files::is_stream(path) && (!path.exists() || state.has_written(path));
+                |path: &Path| !files::is_stream(path) && (!path.exists() || Output::work(path).is_own());
             if state.is_outdated && state.path.as_deref().is_some_and(is_free) {
                 // The save at the end of the script reports errors.
                 let _ = state.flush();
@@ -156,18 +152,10 @@ impl State {
     fn write(&mut self, path: &Path, text: &str) -> Result<(), CliError> {
         self.check(path)?;
         limits::SCENARIO_FILE.check(text.len() as u64)?;
-        files::write(path, text)?;
-        if !self.has_written(path) {
-            self.written.push(files::canonical(path));
-        }
-        Ok(())
+        files::write(Output::work(path), text)
     }
 
     fn check(&self, path: &Path) -> Result<(), CliError> {
-        files::check_output_file(path, &self.scenario, self.force || self.has_written(path))
-    }
-
-    fn has_written(&self, path: &Path) -> bool {
-        self.written.contains(&files::canonical(path))
+        files::check_output_file(&Output::work(path), &self.scenario)
     }
 }

@@ -17,9 +17,10 @@ use super::super::{scenario_folder, simulate};
 use super::finding::Findings;
 use super::report::Answer;
 use crate::arguments::{AroundArguments, Format, StormKind};
+use crate::commands::scenario_folder::ScenarioFolder;
 use crate::controllers::Programs;
 use crate::failure::CliError;
-use crate::files::{check_folder, head, is_in_same_folder};
+use crate::files::{Content, Transaction, check_folder, head, is_in_same_folder};
 use crate::source::{Destination, Input, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
 
@@ -41,7 +42,8 @@ pub(super) fn run(
 ) -> Result<ExitStatus, CliError> {
     check_folder(out, "the scenarios")?;
     let AroundArguments { stack, stacks, runs, .. } = arguments;
-    let source = Input::load(file, *stack, stacks)?.to_scenario(&StackOptions::to(Destination::Anywhere))?;
+    let input = Input::load(file, *stack, stacks)?;
+    let source = input.to_scenario(&StackOptions::to(Destination::Anywhere))?;
     let programs = Programs::of(&arguments.controllers)?;
     let source = source.with_programs(&programs);
     if source
@@ -117,7 +119,7 @@ pub(super) fn run(
     let findings = simulate(&scenario, &source.label, || Findings::of(&base, &mut found))?;
     let files = found.found.iter().zip(1..).map(|(finding, number)| {
         let text = format!(
-            "{MARK} The next one replaces or removes it: rename it to keep it.\n{}",
+            "{MARK} The next search of this input replaces or removes it, unless you edit or rename it.\n{}",
             base.text(&finding.case)
         );
         (format!("{number}-{}.yaml", scenario.name), text)
@@ -136,15 +138,16 @@ pub(super) fn run(
         untested,
         is_strict,
     };
-    if !files.is_empty() || out.is_dir() {
-        let files: Vec<(&str, &str)> =
-            files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
-        scenario_folder::write(out, ("storm", MARK), &files)?;
-    }
+    // A long search still tells what it has found if an edited file is in the way.
+    let texts: Vec<(&str, &str)> = files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
+    let folder = ScenarioFolder { path: out, inputs: input.paths(), mark: MARK, content: Content::Replay };
+    let has_changes = !files.is_empty() || out.is_dir();
+    let written = if has_changes { folder.stage(&texts).and_then(Transaction::commit) } else { Ok(()) };
     match arguments.format {
         Format::Text => output::print_blocks(&answer.to_blocks())?,
         Format::Json => output::print_plain(&format!("{:#}\n", answer.to_json()))?,
     }
+    written?;
     files
         .first()
         .into_iter()

@@ -1,5 +1,5 @@
 //! The folder of a sweep: its lock, its manifest, and its page, tables and charts.
-use std::fs::{self, File, TryLockError};
+use std::fs::{self, File};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
@@ -11,7 +11,7 @@ use sweeps::{Results, Runner, Summary, Sweep, SweepError, arrow, csv, distributi
 use super::shards;
 use crate::commands::storm;
 use crate::failure::CliError;
-use crate::files::{Transaction, head, is_temporary, read_regular};
+use crate::files::{self, Content, Output, Transaction, head, is_chart, is_temporary, read_regular};
 use crate::output::quoted;
 use crate::{ExitStatus, output};
 
@@ -33,6 +33,8 @@ pub(super) struct Folder {
     path: PathBuf,
     /// The sweep that it had before, if any.
     previous: Option<Sweep>,
+    /// True if that sweep has left no receipts, as in versions up to 0.6.0.
+    is_of_earlier_version: bool,
     _lock: File,
 }
 
@@ -48,22 +50,28 @@ pub(super) enum Purpose {
 impl Folder {
     /// Locks a folder that exists.
     pub(super) fn lock(path: &Path) -> Result<Self, CliError> {
-        let name = path.join(LOCK);
-        let lock = File::options().read(true).write(true).create(true).truncate(false).open(&name);
-        let lock = lock.map_err(|error| CliError::file(&name, "write", error))?;
-        match lock.try_lock() {
-            Ok(()) => {}
-            Err(TryLockError::WouldBlock) => {
-                let problem = format!("{} is in use by another sweep", quoted(path));
-                return Err(CliError::refused(problem, "wait until it has ended, or choose another folder"));
-            }
-            // Some network file systems have no locks.
-            Err(TryLockError::Error(error)) => output::print_remark(&format!(
-                "warning: cannot lock {}: {error}. Do not start a second sweep there",
-                quoted(path)
-            )),
-        }
-        Ok(Folder { path: path.to_owned(), previous: read_sweep(&path.join(MANIFEST)).ok(), _lock: lock })
+        let Some(lock) = files::lock_for_work(&path.join(LOCK))? else {
+            let problem = format!("{} is in use by another sweep", quoted(path));
+            return Err(CliError::refused(problem, "wait until it has ended, or choose another folder"));
+        };
+        let previous = read_sweep(&path.join(MANIFEST)).ok();
+        let is_of_earlier_version = previous.is_some() && !Output::in_folder(path, MANIFEST).is_in_ledger();
+        Ok(Folder { path: path.to_owned(), previous, is_of_earlier_version, _lock: lock })
+    }
+
+    /// One of its files.
+    pub(super) fn output(&self, name: impl AsRef<Path>) -> Output {
+        let path = self.path.join(&name);
+        let looks_right = path.extension().is_none_or(|extension| extension != "svg") || is_chart(&path);
+        Output::in_folder(&self.path, name).recognized(self.is_of_earlier_version && looks_right)
+    }
+
+    /// Refuses to replace an edited table, before any run.
+    pub(super) fn check_tables(&self) -> Result<(), CliError> {
+        let page = self.has_own_page().then_some(PAGE);
+        let mut tables =
+            [CSV, PARQUET, ARROW, SUMMARY, UNTESTED, DISTRIBUTION, HEAT_MAP].into_iter().chain(page);
+        tables.try_for_each(|name| self.output(name).check())
     }
 
     /// Makes and locks the folder of a sweep. Other contents are an error without `force`. The returned transaction
@@ -91,19 +99,23 @@ impl Folder {
             let problem = format!("{} has the name of a shard, but its folder has no sweep", quoted(foreign));
             return Err(CliError::refused(problem, "move it, or choose another folder"));
         }
-        fs::create_dir_all(path).map_err(|error| CliError::file(path, "make", error))?;
+        let mut creation = Transaction::default();
+        creation.create_folder(path)?;
+        creation.commit()?;
         let folder = Folder::lock(path)?;
         let mut transaction = Transaction::default();
         if let Some(conflict) = folder.conflict(runner, purpose)? {
             if !force {
                 return refuse(conflict);
             }
-            folder.remove_tables(&mut transaction)?;
+            folder.remove_tables(&mut transaction);
             if purpose == Purpose::Run || folder.previous.is_some() {
-                transaction.remove(&folder.runs())?;
+                transaction.remove(folder.runs());
             }
         }
-        transaction.write(&path.join(MANIFEST), &runner.manifest())?;
+        folder.check_tables()?;
+        let content = if runner.sweep().varies_secret() { Content::Private } else { Content::Public };
+        transaction.write(folder.output(MANIFEST).with(content), &runner.manifest())?;
         Ok((folder, transaction))
     }
 
@@ -135,23 +147,22 @@ impl Folder {
         Ok((old != new && !adds_seeds).then(|| format!("the runs with the seeds {}..{}", old.start, old.end)))
     }
 
-    /// The path of the rows as JSON Lines.
-    pub(super) fn runs(&self) -> PathBuf {
-        self.path.join(RUNS)
+    /// The rows as JSON Lines.
+    pub(super) fn runs(&self) -> Output {
+        self.output(RUNS)
     }
 
     /// Removes the page, tables and charts of the previous sweep, so that they are not taken for those of the new runs.
-    pub(super) fn remove_tables(&self, transaction: &mut Transaction) -> Result<(), CliError> {
-        let Some(previous) = &self.previous else { return Ok(()) };
+    pub(super) fn remove_tables(&self, transaction: &mut Transaction) {
+        let Some(previous) = &self.previous else { return };
         let summary = previous.storm_minutes().is_none().then_some([SUMMARY, UNTESTED]);
-        [CSV, PARQUET, ARROW]
-            .into_iter()
-            .chain(summary.into_iter().flatten())
-            .try_for_each(|name| transaction.remove(&self.path.join(name)))?;
-        if self.has_own_page() {
-            transaction.remove(&self.path.join(PAGE))?;
+        let page = self.has_own_page().then_some(PAGE);
+        for name in [CSV, PARQUET, ARROW].into_iter().chain(summary.into_iter().flatten()).chain(page) {
+            transaction.remove(self.output(name));
         }
-        [DISTRIBUTION, HEAT_MAP].iter().try_for_each(|name| transaction.remove_chart(&self.path.join(name)))
+        for name in [DISTRIBUTION, HEAT_MAP] {
+            transaction.remove_if_own(self.output(name));
+        }
     }
 
     /// True if a sweep has written the page in the folder. Earlier versions wrote none, so users may have taken its name.
@@ -168,9 +179,9 @@ impl Folder {
         mut transaction: Transaction,
     ) -> Result<ExitStatus, CliError> {
         let rows = &results.rows;
-        transaction.write(&self.path.join(CSV), &csv(rows))?;
+        transaction.write(self.output(CSV), &csv(rows))?;
         for (name, table) in [(PARQUET, parquet(rows)), (ARROW, arrow(rows))] {
-            transaction.write_with(&self.path.join(name), |out| out.write_all(&table))?;
+            transaction.write_with(self.output(name).with(Content::Public), |out| out.write_all(&table))?;
         }
         if let Some(minutes) = sweep.storm_minutes() {
             transaction.commit()?;
@@ -181,19 +192,19 @@ impl Folder {
             return Ok(status);
         }
         let summary = Summary::of_results(sweep, results);
-        transaction.write(&self.path.join(SUMMARY), &summary.csv())?;
-        transaction.write(&self.path.join(UNTESTED), &results.untested.json())?;
+        transaction.write(self.output(SUMMARY), &summary.csv())?;
+        transaction.write(self.output(UNTESTED), &results.untested.json())?;
         for (name, chart) in [(DISTRIBUTION, distribution(&summary)), (HEAT_MAP, heat_map(&summary))] {
             match chart {
-                Some(svg) => transaction.write(&self.path.join(name), &svg)?,
-                None => transaction.remove_chart(&self.path.join(name))?,
+                Some(svg) => transaction.write(self.output(name), &svg)?,
+                None => transaction.remove_if_own(self.output(name)),
             }
         }
         let page = self.path.join(PAGE);
         let remark = if page.exists() && !self.has_own_page() {
             format!("no report written: {} is not from a sweep", quoted(&page))
         } else {
-            transaction.write(&page, &report_page(&summary))?;
+            transaction.write(self.output(PAGE), &report_page(&summary))?;
             format!("report written: open {} in a browser", page.display())
         };
         transaction.commit()?;
@@ -212,7 +223,7 @@ const FOREIGN_FILES: &str = "files that are not from a sweep";
 /// True if a folder has more than what a sweep leaves that is killed at its start.
 fn has_files(folder: &Path) -> bool {
     let mut names = fs::read_dir(folder).into_iter().flatten().flatten().map(|entry| entry.file_name());
-    names.any(|name| name != LOCK && !is_temporary(&name))
+    names.any(|name| name != LOCK && !is_temporary(&name) && !files::is_ledger(&name))
 }
 
 /// Reads a shard or a manifest.

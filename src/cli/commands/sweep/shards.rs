@@ -7,9 +7,9 @@ use reports::{counted, plural};
 use sweeps::{CheckedResults, Results, Runner};
 
 use super::folder::{Folder, MANIFEST, Purpose, in_file, read_results, read_sweep};
-use super::{NOT_REPRODUCED, other_version, run_seeds};
+use super::{NOT_REPRODUCED, other_version, results_file, run_seeds};
 use crate::failure::CliError;
-use crate::files::{NewFile, Transaction, entries, is_same_file};
+use crate::files::{Content, NewFile, Output, Transaction, entries, is_same_file};
 use crate::output::quoted;
 use crate::{ExitStatus, output, parallel, progress};
 
@@ -21,21 +21,19 @@ struct Shard {
 
 /// Writes the shards of a sweep.
 pub(super) fn plan(runner: &Runner, path: &Path, count: u64, force: bool) -> Result<ExitStatus, CliError> {
-    let (_folder, mut transaction) = Folder::claim(path, runner, Purpose::Plan, force)?;
+    let (folder, mut transaction) = Folder::claim(path, runner, Purpose::Plan, force)?;
     if !force && !files_in(path, "json")?.is_empty() {
         let problem = format!("{} has the shards of this sweep already", quoted(path));
         return Err(CliError::refused(problem, "run and merge them, or add --force to write them again"));
     }
     for old in shards_and_results(path)? {
-        transaction.remove(&old)?;
+        transaction.remove(folder.output(old.file_name().unwrap_or_default()));
     }
     let shards = runner.sweep().shards(count);
     let is_private = runner.sweep().may_contain_secrets();
-    let create = if is_private { NewFile::create_private } else { NewFile::create };
+    let content = if is_private { Content::Private } else { Content::Public };
     for (number, shard) in shards.iter().enumerate() {
-        let mut file = create(&shard_file(path, number))?;
-        file.write(&shard.json());
-        transaction.add(file)?;
+        transaction.write(folder.output(shard_file(Path::new(""), number)).with(content), &shard.json())?;
     }
     transaction.commit()?;
     output::print_plain(&format!(
@@ -66,6 +64,7 @@ pub(super) fn merge(path: &Path, jobs: Option<u16>, is_strict: bool) -> Result<E
     // A folder that is not ours does not get a lock.
     read_sweep(&path.join(MANIFEST))?;
     let folder = Folder::lock(path)?;
+    folder.check_tables()?;
     let (runner, shards) = read_shards(path)?;
     let checked = read_all_results(&runner, &shards)?;
     let why_outdated = |checked: &CheckedResults| match &checked.other_version {
@@ -84,13 +83,14 @@ pub(super) fn merge(path: &Path, jobs: Option<u16>, is_strict: bool) -> Result<E
             counted(count, "shard"),
             plural(count, "has", "have")
         ));
-        folder.remove_tables(&mut transaction)?;
+        folder.remove_tables(&mut transaction);
     }
     let mut results = Results::default();
     for ((shard, checked), outdated) in shards.iter().zip(checked).zip(outdated) {
         results.append(if outdated.is_some() { shard.run(&runner, jobs)? } else { checked.usable });
     }
-    transaction.write(&folder.runs(), &results.text)?;
+    transaction
+        .write(results_file(folder.runs(), &runner, runner.sweep().seeds(), &results.text)?, &results.text)?;
     let status = folder.publish(runner.sweep(), &results, is_strict, transaction)?;
     if runner.sweep().may_contain_secrets() {
         output::print_remark(&format!("warning: {SECRETS}. Remove them before you share the folder."));
@@ -142,7 +142,7 @@ fn read_all_results(runner: &Runner, shards: &[Shard]) -> Result<Vec<CheckedResu
     for shard in shards {
         let path = shard.results();
         let checked = runner.read(&read_results(&path)?, shard.seeds.clone());
-        match checked.defect {
+        match &checked.defect {
             Some(defect) => defects += &format!("\n  {}: {defect}", quoted(&path)),
             None if !checked.is_complete && path.exists() => {
                 defects += &format!("\n  {} is incomplete", quoted(&path));
@@ -150,7 +150,8 @@ fn read_all_results(runner: &Runner, shards: &[Shard]) -> Result<Vec<CheckedResu
             None => {}
         }
         if checked.defect.is_some() || !checked.is_complete {
-            commands.push(format!("swarm-sim sweep --shard {}", quoted(&shard.path)));
+            let force = if checked.defect.is_some() { " --force" } else { "" };
+            commands.push(format!("swarm-sim sweep --shard {}{force}", quoted(&shard.path)));
         }
         all.push(checked);
     }
@@ -173,12 +174,20 @@ impl Shard {
             let problem = format!("the results of {} would replace it", quoted(&self.path));
             return Err(CliError::refused(problem, "give the shard a name that ends in .json"));
         }
-        let mut file = NewFile::create(&self.results())?;
+        let path = self.results();
+        let output =
+            Output::in_folder(path.parent().unwrap_or(Path::new("")), path.file_name().unwrap_or_default());
+        let old = runner.read(&read_results(&path)?, self.seeds.clone());
+        // Results that have come from another machine have no receipt, and those of a broken transfer are no loss.
+        let is_sound = old.defect.is_none();
+        let mut file = NewFile::create(output.verified(is_sound).forced(is_sound && !old.is_complete))?;
         let results = run_seeds(runner, self.seeds.clone(), jobs, &mut |lines| {
             file.write(lines);
             file.check()
         })?;
-        file.finish().map(|()| results)
+        let mut transaction = Transaction::default();
+        transaction.add(file)?;
+        transaction.commit().map(|()| results)
     }
 }
 

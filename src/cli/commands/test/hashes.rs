@@ -6,7 +6,7 @@
 //! A line `#pinned-by-VERSION 0 0` names the version that pinned the hashes below it. It has the shape of a hash line,
 //! because version 0.1.0 rejects every other line.
 use std::fmt;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use scenarios::{Scenario, limits};
 use sim_core::internal::SortIndirect;
@@ -24,8 +24,9 @@ const THIS_VERSION: &str = env!("CARGO_PKG_VERSION");
 /// The pinned hashes of a folder.
 #[derive(Debug)]
 pub(super) struct Pins {
-    path: PathBuf,
     hashes: SortedMap<(String, u64), Pin>,
+    /// The user's comments, by the scenario whose line follows them. Those at the end have none.
+    comments: SortedMap<Option<String>, String>,
     changed: bool,
 }
 
@@ -40,13 +41,20 @@ pub(super) struct Pin {
 pub(super) fn pins_beside(folder: &Path) -> Result<Pins, CliError> {
     let path = folder.join(FILE);
     let text = match read_regular(&path, &limits::TEXT_FILE) {
-        Ok(bytes) => String::from_utf8_lossy(&bytes).into_owned(),
+        Ok(bytes) => scenarios::text_of(&bytes, &path.to_string_lossy())?,
         Err(error) if error.kind() == std::io::ErrorKind::NotFound => String::new(),
         Err(error) => return Err(CliError::file(&path, "read", error)),
     };
     let mut hashes = SortedMap::new();
     let mut version = FIRST_VERSION;
+    let mut comments = SortedMap::new();
+    let mut comment = String::new();
     for (number, line) in text.lines().enumerate() {
+        let content = line.trim();
+        if content.is_empty() || content.starts_with('#') && !content.starts_with(VERSION_PREFIX) {
+            comment += &format!("{content}\n");
+            continue;
+        }
         let invalid =
             |help| CliError::refused(format!("{}:{}: invalid line", path.display(), number + 1), help);
         let (name, seed, hash) = parse(line)
@@ -54,10 +62,28 @@ pub(super) fn pins_beside(folder: &Path) -> Result<Pins, CliError> {
         match name.strip_prefix(VERSION_PREFIX) {
             Some(named) if release_number(named).is_some() => version = named,
             Some(_) => return Err(invalid("a version has three numbers: `#pinned-by-0.2.0 0 0`")),
-            None => _ = hashes.insert((name.to_owned(), seed), Pin { hash, version: version.to_owned() }),
+            None => {
+                hashes.insert((name.to_owned(), seed), Pin { hash, version: version.to_owned() });
+                let of_scenario: &mut String = comments.entry(Some(name.to_owned())).or_default();
+                of_scenario.push_str(&std::mem::take(&mut comment));
+            }
         }
     }
-    Ok(Pins { path, hashes, changed: false })
+    comments.insert(None, comment);
+    Ok(Pins { hashes, comments, changed: false })
+}
+
+/// Pins hashes in a folder. Its file is read again under a lock, because another command may have changed it during the runs.
+pub(super) fn update(
+    folder: &Path,
+    passed: &[(&Scenario, u64)],
+    transaction: &mut Transaction,
+) -> Result<(), CliError> {
+    transaction.update(&folder.join(FILE), || {
+        let mut pins = pins_beside(folder)?;
+        passed.iter().for_each(|(scenario, hash)| pins.set(scenario, *hash));
+        Ok(pins.changed.then(|| pins.to_string()))
+    })
 }
 
 fn parse(line: &str) -> Option<(&str, u64, u64)> {
@@ -94,16 +120,11 @@ impl Pins {
     }
 
     /// Pins a hash, and removes those of the same scenario with other seeds.
-    pub(super) fn set(&mut self, scenario: &Scenario, hash: u64) {
+    fn set(&mut self, scenario: &Scenario, hash: u64) {
         self.hashes.retain(|(name, seed), _| *name != scenario.name || *seed == scenario.seed);
         let pin = Pin { hash, version: THIS_VERSION.to_owned() };
         let before = self.hashes.insert((scenario.name.clone(), scenario.seed), pin.clone());
         self.changed |= before != Some(pin);
-    }
-
-    /// Writes the file if it has changed.
-    pub(super) fn write(&self, transaction: &mut Transaction) -> Result<(), CliError> {
-        if self.changed { transaction.write(&self.path, &self.to_string()) } else { Ok(()) }
     }
 }
 
@@ -113,12 +134,14 @@ impl fmt::Display for Pins {
         let mut versions: Vec<&str> = self.hashes.values().map(|pin| pin.version.as_str()).collect();
         versions.sort_indirect();
         versions.dedup();
+        let mut comments = self.comments.clone();
         for version in versions {
             writeln!(f, "{VERSION_PREFIX}{version} 0 0")?;
             for ((name, seed), pin) in self.hashes.iter().filter(|(_, pin)| pin.version == version) {
-                writeln!(f, "{name} {seed} {:016x}", pin.hash)?;
+                let comment = comments.remove(&Some(name.clone())).unwrap_or_default();
+                writeln!(f, "{comment}{name} {seed} {:016x}", pin.hash)?;
             }
         }
-        Ok(())
+        f.write_str(&comments.remove(&None).unwrap_or_default())
     }
 }

@@ -167,7 +167,7 @@ fn header(
 ) -> String {
     let cluster = if model.is_assumed { "The cluster is assumed" } else { "The cluster is that of the dump" };
     format!(
-        "{} {cluster}, without values that may be secret.\n# The next audit replaces this file: rename it before you edit it. It expects the harm.\n\
+        "{} {cluster}, without values that may be secret.\n# The next audit replaces this file, unless you edit or rename it. It expects the harm.\n\
          name: {}\nabout: {}\n{}until: {until}\n{}",
         Audit::SCENARIO_MARK,
         yaml::scalar(name),

@@ -1,6 +1,4 @@
 //! Finds the values of stack files among the digests of a dump.
-use std::collections::BTreeMap;
-
 use scenarios::dump::Dump;
 use scenarios::dump::internal::{
     CONFIG, Place, Secret, readable_name, visit_dump, visit_objects, visit_service,
@@ -22,14 +20,10 @@ const SALTS_MAX: usize = 16;
 ///
 /// # Errors
 /// If the digests were made with a key, and that is missing or another one.
-pub(crate) fn recognize(
-    dump: &mut Dump,
-    objects: &mut Objects,
-    variables: &BTreeMap<String, String>,
-) -> Result<(), PlanError> {
+pub(crate) fn recognize(dump: &mut Dump, objects: &mut Objects, keys: &[&str]) -> Result<(), PlanError> {
     let mut values = SortedMap::new();
     let mut contents = SortedMap::new();
-    for digests in digests_of(dump, variables)? {
+    for digests in digests_of(dump, keys)? {
         visit_objects(objects, &mut |place, value| {
             values.insert(digests.of(place.name, value.expose()), value.clone());
             value.expose().to_owned()
@@ -58,8 +52,8 @@ pub(crate) fn has_digest(value: &str) -> bool {
     digest::find(value).is_some()
 }
 
-/// A [`Digests`] for each salt in a dump. It fails if there are too many, or if `variables` lack the right key.
-fn digests_of(dump: &mut Dump, variables: &BTreeMap<String, String>) -> Result<Vec<Digests>, PlanError> {
+/// A [`Digests`] for each salt in a dump. It fails if there are too many, or if none of the keys is the right one.
+fn digests_of(dump: &mut Dump, keys: &[&str]) -> Result<Vec<Digests>, PlanError> {
     let mut salts = SortedSet::new();
     let mut note = |value: &str| salts.extend(digest::find(value).map(|(_, salt)| salt.to_owned()));
     visit_dump(dump, &mut |_, value| {
@@ -71,13 +65,20 @@ fn digests_of(dump: &mut Dump, variables: &BTreeMap<String, String>) -> Result<V
         let problem = format!("the files have digests of more than {SALTS_MAX} dumps");
         return Err(PlanError::refused(problem, "give --cluster one file of `swarm-sim dump`"));
     }
-    let key = variables.get(KEY_VARIABLE).map(String::as_str).filter(|key| !key.is_empty());
-    salts.iter().map(|salt| Digests::of_salt(salt, key)).collect::<Option<_>>().ok_or_else(|| {
-        let problem = match key {
-            Some(_) => format!("the dump was made with another key than the one in {KEY_VARIABLE}"),
-            None => "the dump was made with a key, without which its values cannot be compared".to_owned(),
+    let of_salt = |salt: &String| {
+        let mut tried = keys.iter().map(|key| Some(*key)).chain([None]);
+        tried.find_map(|key| Digests::of_salt(salt, key))
+    };
+    salts.iter().map(of_salt).collect::<Option<_>>().ok_or_else(|| {
+        let problem = match keys {
+            [] => "the dump was made with a key, without which its values cannot be compared",
+            _ => "the dump was made with another key than yours",
         };
-        PlanError::Refused { problem, help: format!("set {KEY_VARIABLE} as it was set for `swarm-sim dump`") }
+        let help = format!(
+            "set {KEY_VARIABLE} to the key of the user who ran `swarm-sim dump`: the value of that variable, or else the \
+             content of ~/.config/swarm-sim/dump-key"
+        );
+        PlanError::refused(problem, &help)
     })
 }
 

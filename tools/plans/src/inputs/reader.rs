@@ -1,7 +1,6 @@
 //! Reads the files of one stack outside a plan, and compares the refusals of two versions.
 use std::sync::Arc;
 
-use scenarios::dump::internal::secret_lines;
 use scenarios::{deploy_of_objects, stack_deploy};
 use sim_core::model::command::StackDeploy;
 use stacks::{Client, ErrorKind, Objects, Stack, StackError, StackFile};
@@ -24,7 +23,7 @@ pub(super) fn reader<'a>(
     };
     let options = ReadOptions {
         allows_unknown: inputs.allows_unknown,
-        secret_lines: Some(|text| secret_lines(text).collect()),
+        secret_lines: Some(|text| masking::secret_lines(text).collect()),
         old: Some(old),
     };
     Reader::new(client, options, sides, is_deployed)

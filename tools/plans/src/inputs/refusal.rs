@@ -1,6 +1,5 @@
 //! Files that docker refuses: errors without secrets.
-use scenarios::dump::internal::conceal_error;
-use stacks::{Client, DetailedError, ErrorDetail, StackError, StackFile};
+use stacks::{Client, DetailedError, StackError, StackFile};
 
 use crate::error::PlanError;
 use crate::unknown::Reader;
@@ -11,12 +10,8 @@ const LINES_MAX: usize = 4;
 
 /// An error without placeholders and values that may be secret.
 pub(super) fn printable(detailed: DetailedError, files: &[StackFile], reader: &Reader<'_>) -> StackError {
-    let mut error = detailed.error;
-    let quotation =
-        if let Some(ErrorDetail::Quotation(text)) = &detailed.detail { Some(text.as_str()) } else { None };
-    let line = error.at.as_ref().map(|at| at.excerpt.clone()).unwrap_or_default();
-    conceal_error(&mut error, quotation, files);
-    reader.with_names(error, &line)
+    let line = detailed.error.at.as_ref().map(|at| at.excerpt.clone()).unwrap_or_default();
+    reader.with_names(detailed.masked(files).error, &line)
 }
 
 /// Docker's message on one line. Files are named by their way from the folder of the stack.

@@ -66,7 +66,7 @@ fn heading(prepared: &Prepared) -> String {
     let unknown = if prepared.unknown.is_empty() { "" } else { " Words with `zq` stand for unknown values." };
     format!(
         "{} It expects the finding, and has no values that may be secret.\n\
-         # The next plan replaces this file: rename it before you edit it.{unknown}\n",
+         # The next plan replaces this file, unless you edit or rename it.{unknown}\n",
         ScenarioFile::MARK
     )
 }

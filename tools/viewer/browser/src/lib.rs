@@ -28,6 +28,8 @@ pub extern "C" fn question(length: usize) -> *mut u8 {
 #[expect(unsafe_code, reason = "the page calls it by this name")]
 #[unsafe(no_mangle)]
 pub extern "C" fn answer() -> usize {
+    // The terminal of the page shows what its user has typed, on that user's own screen.
+    masking::reveal();
     TEXT.with_borrow_mut(|text| {
         let question = String::from_utf8_lossy(text).into_owned();
         *text = SESSIONS.with(|sessions| sessions.answer(&question, &Client::without_files())).into_bytes();

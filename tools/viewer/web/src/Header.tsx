@@ -5,6 +5,7 @@ import { useRef } from 'preact/hooks';
 import { refused } from './address';
 import type { PageData, RunData } from './data';
 import { downloadFile } from './download';
+import { mayLeavePage } from './secrets';
 import { diagnosis, Diagnosis } from './Diagnosis';
 import { anotherSeed, busy, EARLIER_PLAYGROUND, engine, hasFiles, isTrusted, library, load, PLAYGROUND, problem, resetTyped, resume, revise, scenario, session, speak, typedLines } from './engine';
 import { left, placeOf } from './left';
@@ -37,7 +38,8 @@ async function compare(file: File | undefined): Promise<void> {
   }
 }
 
-export function download(text: string): void {
+export async function download(text: string): Promise<void> {
+  if (!(await mayLeavePage([text], 'file'))) return;
   downloadFile(`${scenario.value?.label.replace(/.*[/\\]|\.ya?ml$/g, '') ?? 'scenario'}.yaml`, text, 'text/yaml');
 }
 
@@ -62,7 +64,7 @@ function Editor() {
           <button disabled={busy.value} onClick={() => void start()}>
             {t('page-run')}
           </button>
-          <button onClick={() => download(text.value)}>{t('page-save-file')}</button>
+          <button onClick={() => void download(text.value)}>{t('page-save-file')}</button>
           <button onClick={() => dialog.current?.close()}>{t('page-close')}</button>
         </p>
       </dialog>

@@ -2,10 +2,11 @@
 import { computed, effect, signal, useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { quoted } from './Actions';
-import { address, ADDRESS_MAX } from './address';
+import { address, ADDRESS_MAX, textsInAddress } from './address';
 import type { Said } from './data';
 import { answered, busy, canUndo, engine, grammar, isGone, isServed, problem, scenario, type, undo } from './engine';
 import { download } from './Header';
+import { mayLeavePage } from './secrets';
 import { takeMissionWord } from './missions/play';
 import type { Run } from './run';
 import { dark, dock, playing, run, veil } from './state';
@@ -239,6 +240,7 @@ function Tools() {
     setTimeout(() => (notice.value = ''), NOTICE_MS);
   };
   const share = async (): Promise<void> => {
+    if (!(await mayLeavePage(textsInAddress(true), 'link'))) return;
     const text = await address(true);
     if (text === null) return void (problem.value = t('page-share-too-long', { limit: ADDRESS_MAX }));
     const link = `${location.href.replace(/#.*/, '')}#${text}`;
@@ -256,7 +258,7 @@ function Tools() {
         {t('page-undo')}
       </button>
       <button onClick={() => void share()}>{t('page-share')}</button>
-      <button title={t('page-save-about')} onClick={() => download(scenario.value?.text ?? '')}>
+      <button title={t('page-save-about')} onClick={() => void download(scenario.value?.text ?? '')}>
         {t('page-save')}
       </button>
     </>

@@ -1,12 +1,14 @@
 /**
  * The address holds the state of the page: `#42.5/web.5&scenario=worker-failure&view=loop&typed=…`. A reload loses nothing,
- * and a link shares it.
+ * and a link shares it. A session with secrets stays in the browser, and the address only has its id: `&private=…`.
  */
 import { batch, effect, signal } from '@preact/signals';
 import { type Base, EARLIER_PLAYGROUND, engine, isServed, isTrusted, load, PLAYGROUND, problem, refresh, type Session, session, type Typed } from './engine';
 import { PLACES } from './essay/outline';
+import { keepPrivate, newPrivateId, privateSession } from './privateSessions';
 import { isReportShown } from './report';
 import type { Run } from './run';
+import { mayContainSecret } from './secrets';
 import { essayPlace, firstView, isEssay, jump, level, linkedCode, mission, now, openIncident, picked, run, view, views, zoomToStory } from './state';
 import { language, spoken, t } from './words';
 
@@ -25,6 +27,8 @@ interface Kept {
   isTrusted: boolean;
   /** True if the scenario is the one that the page begins with, whose file may have changed since. */
   isFirst: boolean;
+  /** Under which the browser stores it, should it have secrets. */
+  id?: string;
 }
 
 /** The scenario that the page begins with. */
@@ -65,8 +69,16 @@ const languagePart = (): string => (language.value === firstLanguage ? '' : `&la
 const essayAddress = (place: string): string => `${place || '&essay'}${languagePart()}`;
 const levelAddress = (name: string): string => `&level=${encodeURIComponent(name)}${languagePart()}`;
 
-/** The part after `#` for the state of the page, or null if it is too long. A shared one has the text of the user's file too. */
-export async function address(isShared = false): Promise<string | null> {
+/** What an address has of the user's own texts. A shared one has the text of the user's file too. */
+export function textsInAddress(isShared: boolean): string[] {
+  const current = session.value;
+  if (!current || isEssay.value || level.value !== null) return [];
+  const file = 'text' in current.base && (isShared || current.base !== first) ? [current.base.text] : [];
+  return [...file, ...current.typed.map(({ script }) => script)];
+}
+
+/** The part after `#` for the state of the page, or null if it is too long. With `privateId`, it has none of the user's texts. */
+export async function address(isShared = false, privateId?: string): Promise<string | null> {
   if (isEssay.value) return essayAddress(essayPlace.value);
   if (level.value !== null) return levelAddress(level.value);
   const keys = new URLSearchParams();
@@ -79,8 +91,12 @@ export async function address(isShared = false): Promise<string | null> {
   if (language.value !== firstLanguage) keys.set('lang', language.value);
   if (view.value !== firstView.value) keys.set('view', view.value);
   if (mission.value !== null) keys.set('mission', mission.value);
-  if (current && 'text' in current.base && (isShared || current.base !== first)) keys.set('text', await pack([[current.base.label, current.base.text]]));
-  if (current?.typed.length) keys.set('typed', await pack(current.typed.map(({ at, script }) => [at, script])));
+  if (privateId) {
+    keys.set('private', privateId);
+  } else if (current) {
+    if ('text' in current.base && (isShared || current.base !== first)) keys.set('text', await pack([[current.base.label, current.base.text]]));
+    if (current.typed.length) keys.set('typed', await pack(current.typed.map(({ at, script }) => [at, script])));
+  }
   const all = keys.size ? `${start}&${keys.toString()}` : start;
   return all.length > ADDRESS_MAX ? null : all;
 }
@@ -116,9 +132,14 @@ let known = '';
 async function write(): Promise<void> {
   if (isReading || isReportShown.value || !run.value || refused.value) return;
   const number = ++writes;
-  const kept: Kept | null = session.value && { session: session.value, isTrusted: isTrusted.value, isFirst: session.value.base === first };
-  const text = (await address()) ?? moment();
+  const id = (history.state as Kept | null)?.id ?? newPrivateId();
+  const kept: Kept | null = session.value && { session: session.value, isTrusted: isTrusted.value, isFirst: session.value.base === first, id };
+  const isPrivate = await mayContainSecret(textsInAddress(false));
+  // The session may have changed while the engine was asked, and then another write follows.
+  if (session.value !== (kept?.session ?? null)) return;
+  const text = (await address(false, isPrivate ? id : undefined)) ?? moment();
   if (number !== writes || location.hash !== known) return;
+  if (isPrivate) keepPrivate(id, kept);
   history.replaceState(kept, '', `#${text}`);
   known = location.hash;
 }
@@ -167,13 +188,14 @@ const isTooLong = (): boolean => location.hash.length > ADDRESS_MAX + 1;
 
 /** Runs the session of the address, unless it is shown already. `isStale` if the run that is shown has to be asked for again. */
 async function restore(keys: URLSearchParams, start: Base, isStale: boolean): Promise<void> {
-  const kept = history.state as Kept | null;
+  const kept = (history.state ?? privateSession(keys.get('private')) ?? null) as Kept | null;
   const isNamed = ['scenario', 'seed', 'text', 'typed'].some((key) => keys.has(key));
   let wanted = session.value ?? { base: start, typed: [] };
   let trouble = '';
   try {
     if (isTooLong()) trouble = t('page-link-too-long', { limit: ADDRESS_MAX });
     else if (kept) wanted = { ...kept.session, base: kept.isFirst ? start : kept.session.base };
+    else if (keys.has('private')) trouble = t('page-link-private');
     else if (isNamed) wanted = await sessionIn(keys, start);
     else if (isShortLink(keys, start)) wanted = { base: { name: SHORT_LINKS }, typed: [] };
   } catch {

@@ -7,6 +7,7 @@ import { followAddress } from './address';
 import { Cluster } from './Cluster';
 import type { PageData } from './data';
 import { diagnosis } from './Diagnosis';
+import { shareProgress } from './sharedProgress';
 import { accept, engine, follow, grammar, hasFiles, inWorker, isGone, isServed, loadLibrary, overHttp, PLAYGROUND, problem } from './engine';
 import { Essay } from './essay/Essay';
 import { EssayLink } from './essay/EssayLink';
@@ -153,6 +154,7 @@ async function start(data: PageData): Promise<void> {
     diagnosis.value = data.first.diagnosis ?? '';
     const base = name === undefined ? { text, label } : { name };
     accept({ base, typed: [] }, data.first);
+    await shareProgress();
     await Promise.all([loadLibrary(), followAddress(base, data.first.essay)]);
     if (data.first.mission) openFile(data.first.mission.name, data.first.mission.text);
   } else {

@@ -159,6 +159,62 @@ test('progress survives a reload, and moves to another browser in a file', async
   expect(await page.locator('.level-list li:has(small) a').allInnerTexts()).toEqual(['Level 1: Keep them running']);
 });
 
+test('loading a progress file keeps the newer code of each level', async () => {
+  const { page } = await openLevel(NAMES[0]);
+  const write = async (name: string, code: string): Promise<void> => {
+    await page.goto(`${served.address}#&level=${name}`);
+    await page.getByRole('heading', { name: `Level ${NAMES.findIndex((one) => one === name) + 1}:` }).waitFor();
+    await editor(page).fill(code);
+    await page.getByRole('link', { name: 'Write the loop' }).click();
+  };
+  const codes = async (of: Page): Promise<unknown[]> => {
+    const { levels } = JSON.parse(readFileSync(await downloaded(of, 'Save my progress'), 'utf8')) as { levels: Record<string, { code: string }> };
+    return Object.values(levels).map(({ code }) => code);
+  };
+  await write(NAMES[0], '// one');
+  await write(NAMES[1], '// two, old');
+  const older = await downloaded(page, 'Save my progress');
+  await write(NAMES[1], '// two, new');
+  const newer = await downloaded(page, 'Save my progress');
+  await page.locator('input[type=file]').setInputFiles(older);
+  await page.getByText('Level 2 keeps the code that you have here').waitFor();
+  expect(await codes(page)).toEqual(['// one', '// two, new']);
+
+  const { page: elsewhere } = await openLevel('');
+  for (const file of [older, newer]) {
+    await elsewhere.locator('input[type=file]').setInputFiles(file);
+    await expect.poll(() => codes(elsewhere)).toEqual(['// one', file === older ? '// two, old' : '// two, new']);
+  }
+});
+
+test('progress survives a restart of the program, and follows the learner to the address of a second one', async () => {
+  const context = await browser.newContext();
+  const programs = [await serve(), await serve()];
+  onTestFinished(async () => {
+    for (const { stop } of programs) stop();
+    await context.close();
+  });
+  const codeAt = async (address: string, code?: string): Promise<string | null> => {
+    const page = await context.newPage();
+    await page.goto(`${address}#&level=${NAMES[0]}`);
+    const found = await editor(page).textContent();
+    if (code) await Promise.all([page.waitForResponse((response) => response.request().postData()?.includes(code) ?? false), editor(page).fill(code)]);
+    await page.close();
+    return found;
+  };
+  const [first = '', second = ''] = programs.map(({ address }) => address);
+  expect([first, second].map((address) => Math.floor((Number(new URL(address).port) - 23_770) / 100))).toEqual([0, 0]);
+  await codeAt(first, '// at the first');
+  expect(await codeAt(second, '// at the second')).toBe('// at the first');
+
+  for (const { stop } of programs) stop();
+  const restarted = await serve();
+  programs.push(restarted);
+  expect(await codeAt(restarted.address)).toBe('// at the second');
+  const { page: anotherLearner } = await openPage(browser, `${restarted.address}#&level=${NAMES[0]}`);
+  expect(await editor(anotherLearner).textContent()).not.toContain('// at the');
+});
+
 test('the progress file and the link with code of a release open whole', async () => {
   const stored = join(import.meta.dirname, '../../../../tests/compat/c45a4c64/stored');
   const unfinished = '// Not finished yet.\nfunction reconcile() {\n  return [];\n}\n';

@@ -14,6 +14,9 @@ export const program = process.env.SWARM_SIM ?? join(process.env.CARGO_TARGET_DI
 // The program then fails on a broken or untranslated message.
 process.env.SWARM_SIM_CHECK_MESSAGES = '1';
 
+// The progress of the tests' learners stays out of the home of whoever runs them.
+process.env.XDG_DATA_HOME = mkdtempSync(join(tmpdir(), 'swarm-sim-'));
+
 /** Where Chromium is, if it is not found by this name. */
 const browserPath = process.env.CHROMIUM ?? '/usr/bin/chromium';
 

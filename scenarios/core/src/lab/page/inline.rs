@@ -183,7 +183,9 @@ pub(super) fn note_left_out(lines: &[&str], fences: &[Fence<'_>], statements: &m
                     |_| command.split(['"', '\'', '|']).next().unwrap_or_default().to_owned(),
                     |script| script.shown,
                 );
-                statements[next.min(statements.len() - 1)].remarks.push(("shell-page-inline", words(&shown)));
+                statements[next.min(statements.len() - 1)]
+                    .remarks
+                    .push(("shell-page-inline", words(&masking::mask(&shown))));
             }
         }
     }

@@ -143,7 +143,7 @@ fn read_lines(output: ChildStdout, lines: &SyncSender<Vec<u8>>) {
 /// The name of a student's file is an argument of the shell, and never a part of its script.
 #[cfg(unix)]
 fn shell(invocation: &Invocation<'_>) -> Command {
-    let mut command = Command::new("/bin/sh");
+    let mut command = crate::children::shell();
     match invocation {
         Invocation::Command(line) => command.arg("-c").arg(line),
         Invocation::Runner(line, file) => {
@@ -170,7 +170,7 @@ fn shell(invocation: &Invocation<'_>) -> Command {
 
 #[cfg(unix)]
 fn spawn(command: &mut Command) -> io::Result<(Child, Cleanup)> {
-    crate::process_group::spawn(command, std::sync::Arc::default())
+    crate::children::process_group::spawn(command, std::sync::Arc::default())
 }
 
 #[cfg(windows)]

@@ -15,8 +15,13 @@ function List({ course }: { course: Course }) {
   const remark = useSignal('');
   const load = async (input: HTMLInputElement): Promise<void> => {
     const file = input.files?.[0];
-    if (file) remark.value = t((await loadProgress(file)) ? 'level-page-loaded' : 'level-page-not-progress');
+    if (!file) return;
+    const keptLevels = await loadProgress(file);
     input.value = '';
+    if (!keptLevels) return void (remark.value = t('level-page-not-progress'));
+    const numbers = course.levels.flatMap(({ name }, index) => (keptLevels.includes(name) ? [index + 1] : []));
+    const aboutKept = numbers.length ? ` ${t('level-page-kept', { count: numbers.length, levels: numbers.join(', ') })}` : '';
+    remark.value = t('level-page-loaded') + aboutKept;
   };
   return (
     <main>

@@ -1,5 +1,6 @@
 /** The second half of a mission: the goal, its hints, and the result of its check. */
 import { downloadFile } from '../download';
+import { mayLeavePage } from '../secrets';
 import { busy, typedLines } from '../engine';
 import { t } from '../words';
 import { follow, linkTo } from './Course';
@@ -7,6 +8,10 @@ import type { Failure, Mission, Report } from './data';
 import { Body, Paragraphs, Words } from './parts';
 import { beginGoal, check, giveHint, isChecking, keyOf, lastAsked, report, show } from './play';
 import { progressOf } from './progress';
+
+async function saveSolution(name: string, lines: string): Promise<void> {
+  if (await mayLeavePage([lines], 'file')) downloadFile(`${name}.sh`, lines);
+}
 
 function Seen({ failure }: { failure: Failure }) {
   return (
@@ -59,7 +64,7 @@ function Reached({ open, result }: { open: Mission; result: Report }) {
       </Body>
       <div class="foot">
         <button onClick={() => void beginGoal(open, [])}>{t('mission-reset')}</button>
-        <button onClick={() => downloadFile(`${open.name}.sh`, result.solution)}>{t('mission-save')}</button>
+        <button onClick={() => void saveSolution(open.name, result.solution)}>{t('mission-save')}</button>
         <a class="main" href={linkTo(next ?? '')} onClick={(event) => follow(event, next ?? '')}>
           {t(next === null ? 'mission-all' : 'mission-next')}
         </a>

@@ -14,6 +14,8 @@ export interface Progress {
   /** What was typed for the goal. */
   typed?: Typed[];
   isDone?: boolean;
+  /** When the lines, the step or the prediction last changed, in milliseconds since 1970. */
+  changedAt?: number;
 }
 
 interface Kept {
@@ -51,5 +53,23 @@ export const progressOf = (name: string): Progress => kept.value.missions[name] 
 
 export function note(name: string, parts: Progress): void {
   const { missions } = kept.peek();
-  keep({ missions: { ...missions, [name]: { ...missions[name], ...parts } } });
+  const present = missions[name] ?? {};
+  // Opening a goal notes its lines again, which is no newer work.
+  const work = ({ chosen, step, typed = [] }: Progress): string => JSON.stringify([chosen, step ?? 0, typed]);
+  const isChanged = work({ ...present, ...parts }) !== work(present);
+  const changedAt = isChanged ? Math.max(Date.now(), (present.changedAt ?? 0) + 1) : present.changedAt;
+  keep({ missions: { ...missions, [name]: { ...present, ...parts, changedAt } } });
+}
+
+/** Takes over what another copy of the progress has that is newer, or missing here. A mission that is done stays so. */
+export function mergeMissions(other: unknown): void {
+  const { missions: theirMissions = {}, file } = (other ?? {}) as Partial<Kept>;
+  const merged = { file, ...kept.peek(), missions: { ...kept.peek().missions } };
+  for (const [name, theirs = {}] of Object.entries(theirMissions)) {
+    const ours = merged.missions[name] ?? {};
+    const newer = (theirs.changedAt ?? 0) > (ours.changedAt ?? 0) ? theirs : { ...theirs, ...ours };
+    const hints = (theirs.hints ?? 0) > (ours.hints ?? 0) ? theirs.hints : ours.hints;
+    merged.missions[name] = { ...newer, hints, isDone: ours.isDone ?? theirs.isDone };
+  }
+  keep(merged);
 }

@@ -35,13 +35,20 @@ pub(crate) fn output_within(
         bytes
     });
     let printed = errors.and_then(|errors| Ok((read_within(timeout, stdout, limit)?, errors)));
-    if printed.is_err() {
-        let _ = child.kill();
-    }
+    let (stdout, errors) = match printed {
+        Ok(printed) => printed,
+        Err(error) => {
+            // SIGTERM comes first, so that a supervisor can end what the command has started.
+            drop(end_child);
+            if matches!(child.try_wait(), Ok(None)) {
+                let _ = child.kill().and_then(|()| child.wait());
+            }
+            return Err(error);
+        }
+    };
     let status = child.wait();
     end_child.cancel();
     let status = status?;
-    let (stdout, errors) = printed?;
     Ok(Output { status, stdout, stderr: errors.join().unwrap_or_default() })
 }
 

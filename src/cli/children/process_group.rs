@@ -23,17 +23,24 @@ pub(crate) fn spawn(command: &mut Command, has_exited: Arc<AtomicBool>) -> io::R
 fn kill_all(leader: Pid, has_exited: bool) {
     // Stopped first, no script sees its command die and goes on with its next line.
     let _ = killpg(leader, SIGSTOP);
-    let mut descendants = if has_exited { Vec::new() } else { children_of(leader) };
+    if !has_exited {
+        kill_descendants(leader);
+    }
+    let _ = killpg(leader, SIGKILL);
+}
+
+/// Kills all that descend from a process. False if there are none that can be killed.
+pub(super) fn kill_descendants(ancestor: Pid) -> bool {
+    let mut descendants = children_of(ancestor);
     let mut next = 0;
     while let Some(process) = descendants.get(next).copied() {
         let _ = kill(process, SIGSTOP);
         descendants.extend(children_of(process));
         next += 1;
     }
-    let _ = killpg(leader, SIGKILL);
-    for process in descendants {
-        let _ = kill(process, SIGKILL);
-    }
+    // Not one that has become another user, as with `sudo`.
+    let killed = descendants.into_iter().filter(|process| kill(*process, SIGKILL).is_ok());
+    killed.count() > 0
 }
 
 /// Empty on a system without `/proc`.
