@@ -38,6 +38,13 @@ impl Known {
 
     /// Adds a secret with what precedes it, such as `PASSWORD=`.
     pub(super) fn add(&mut self, name: &str, value: &str) {
+        // The rule takes an operator of the shell for a part of the secret, which it may be. In `A=b; c` it is not.
+        if let Some((assigned, _)) = value.split_once([';', '&', '|', ')'])
+            && !assigned.is_empty()
+        {
+            self.add(name, assigned);
+        }
+
         // An output may escape a secret for JSON or HTML, wrap it at a space, or split it as a list.
         if (1..=NEEDLE_BYTES_MAX).contains(&name.len()) {
             let in_json = serde_json::Value::from(start_of(value)).to_string();

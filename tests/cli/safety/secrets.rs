@@ -188,6 +188,7 @@ fn a_weak_password_is_masked_wherever_a_run_repeats_it() {
              - {{ at: 0s, docker: secret create a -, input: \"${{content}}\" }}\n  \
              - at: 1s\n    docker: service create -d -e PASSWORD=“a sunflower” nginx\n  \
              - {{ at: 1s, script: 'export DB_PASSWORD=sunflowers; docker service create -d -e X=$DB_PASSWORD nginx migrate $DB_PASSWORD' }}\n  \
+             - {{ at: 2s, script: 'export API_TOKEN=sunflower77&& docker service create -d -e Y=$API_TOKEN nginx' }}\n  \
              - {{ at: 9s, docker: \"service create -d -e 'TOKEN={long}{{{{.No}}}}' nginx\" }}\n"
         ),
     );
