@@ -77,10 +77,10 @@ use proptest::prelude::any;
 use proptest::strategy::{NewTree, Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use scenarios::runner::NoRunObserver;
-use scenarios::storm::internal::{Ending, Exercise, StepKind, StepObserver, Tally};
+use storms::around::{Ending, Exercise, StepKind, StepObserver, Tally};
 
 #[doc(inline)]
-pub use scenarios::storm::internal::{CommandKind, Exercised, FaultKind};
+pub use storms::around::{CommandKind, Exercised, FaultKind};
 
 pub use self::around::{CaseAround, CaseAroundTree, CasesAround};
 pub use self::case::ClusterCase;

@@ -48,7 +48,7 @@ mod thread;
 use std::fmt;
 use std::sync::Arc;
 
-use scenarios::internal::SharedProgram;
+use scenarios::cluster::processes::seam::SharedProgram;
 
 pub use self::client::Docker;
 use crate::Controller;

@@ -3,11 +3,9 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::path::Path;
 
-use scenarios::{
-    Scenario, ScenarioErrors, ScenarioOptions, is_stack_file, library, limits, suggest, text_of,
-};
+use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, is_stack_file, library, limits, suggest, text_of};
 use stacks::Client;
-use stacks::internal::environment_variables;
+use stacks::client::environment_variables;
 
 /// Why a file cannot be used. It says what is wrong, where, and how to fix it.
 #[derive(Clone, PartialEq, Eq)]
@@ -131,9 +129,9 @@ impl ScenarioFile {
     ) -> Result<String, ReadError> {
         let file = stacks::StackFile { name: self.label.clone(), contents: bytes.to_vec() };
         let path = path.map_or("-".into(), Path::to_string_lossy).into_owned();
-        let deployment = plans::internal::Deployment::Files { paths: &[path], saved: None };
-        let options = plans::internal::FirstOptions { stack, adds_proxies: true, ..Default::default() };
-        let scenario = plans::internal::first_deployment(&[file], &self.client(), deployment, options);
+        let deployment = plans::scenario::Deployment::Files { paths: &[path], saved: None };
+        let options = plans::scenario::FirstOptions { stack, adds_proxies: true, ..Default::default() };
+        let scenario = plans::scenario::first_deployment(&[file], &self.client(), deployment, options);
         let scenario = scenario.map_err(|error| match &error {
             plans::PlanError::Refused { problem, help } => ReadError(format!("{problem}\nhelp: {help}")),
             plans::PlanError::Stack(_) | plans::PlanError::Cluster(_) => ReadError(error.to_string()),

@@ -215,32 +215,33 @@ pub mod kubernetes {
 /// To find out whether an autoscaler oscillates, claim with [`Harness::recovers`] that the number of replicas stays within a range.
 pub mod metrics {
     #[doc(inline)]
-    pub use sim_core::internal::measure::{
-        ClusterSample, JobRun, LatencyHistogram, LatencyRise, NodeSample, Ratio, ReplicaCounts,
-        RequestOutcomes, RequestStats, ServiceHistory, ServiceImpact, ServiceLoad, ServiceSample, SlowPeriod,
-        TaskTimes, TimeSeries, TrafficSample,
-    };
+    pub use sim_core::metrics::time_series::{ClusterSample, JobRun, NodeSample, ServiceSample, TaskTimes, TimeSeries, TrafficSample};
     #[doc(inline)]
-    pub use sim_core::internal::obstacles::{Breakdown, ObstacleKind, ObstacleTime, Recovery};
+    pub use sim_core::traffic::{LatencyHistogram, RequestStats, ServiceLoad};
+    #[doc(inline)]
+    pub use sim_core::metrics::impact::{LatencyRise, RequestOutcomes, ServiceImpact, SlowPeriod};
+    #[doc(inline)]
+    pub use sim_core::kernel::Ratio;
+    #[doc(inline)]
+    pub use sim_core::metrics::history::{ReplicaCounts, ServiceHistory};
+    #[doc(inline)]
+    pub use sim_core::metrics::obstacles::{Breakdown, ObstacleTime, Recovery};
+    #[doc(inline)]
+    pub use sim_core::model::obstacle::ObstacleKind;
 }
 
 /// The parts of a [`Scenario`], its errors, the built-in library, and the runner behind `swarm-sim run`.
 pub mod scenario {
     pub use reports::ScenarioInfo;
     #[doc(inline)]
-    pub use reports::internal::{HarmKind, LastingHarm, Untested, UntestedKind};
+    pub use reports::analysis::lasting::{HarmKind, LastingHarm};
+    #[doc(inline)]
+    pub use reports::analysis::untested::{Untested, UntestedKind};
     pub use reports::locale::{Locale, Value};
-    pub use scenarios::internal::ParsedCommand;
-    pub use scenarios::runner::{
-        Judgement, NoRunObserver, RunObserver, RunOptions, RunOutcome, Verdict, run,
-    };
+    pub use docker_commands::ParsedCommand;
+    pub use scenarios::runner::{Judgement, NoRunObserver, RunObserver, RunOptions, RunOutcome, Verdict, run};
     pub use scenarios::units::{Quantity, UnitError, UnitFault};
-    pub use scenarios::{
-        Bounds, ClusterCondition, CommandOutcome, CommandProblem, ContainerCount, DataCondition, Expectation,
-        ExpectationSubject, ExtendedCondition, Location, NameKind, NoSuchTask, NodeCondition, Objective,
-        Problem, Replica, RequestCount, ScenarioError, ServiceCondition, TaskCondition, TaskName,
-        TrafficCondition, When, library,
-    };
+    pub use scenarios::{Bounds, ClusterCondition, CommandOutcome, CommandProblem, ContainerCount, DataCondition, Expectation, ExpectationSubject, ExtendedCondition, Location, NameKind, NoSuchTask, NodeCondition, Objective, Problem, Replica, RequestCount, ScenarioError, ServiceCondition, TaskCondition, TaskName, TrafficCondition, When, library};
     /// The files and environment variables that `docker stack deploy` sees, for [`Scenario::parse_beside`](crate::Scenario::parse_beside).
     pub use stacks::Client;
     pub use stacks::FileError;
@@ -329,5 +330,5 @@ pub mod bench {
     #[doc(inline)]
     pub use sim_core::bench::{lives as reconciliation, properties as placement};
     #[doc(inline)]
-    pub use sim_core::internal::FileError;
+    pub use sim_core::protocol::FileError;
 }

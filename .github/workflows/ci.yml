@@ -35,7 +35,7 @@ jobs:
       - uses: actions/checkout@v5
       - run: rustup toolchain install 1.100 --profile minimal && rustup default 1.100
       - uses: Swatinem/rust-cache@v2
-      - run: cargo test --locked --manifest-path docker/stacks/Cargo.toml --lib paths
+      - run: cargo test --locked --manifest-path scenarios/docker/stacks/Cargo.toml --lib paths
       - run: cargo build --locked
       - run: bash .ci/native-paths target/debug/swarm-sim
   dependencies:

@@ -14,7 +14,7 @@ use benches::rolling::{Rolling, Size};
 use benches::scheduler::{SchedulerLoad, store_of};
 use scenarios::cluster::{Cluster, secs};
 use scenarios::runner::{self, NoRunObserver, RunOptions};
-use scenarios::storm::{StormPlan, first_finding};
+use storms::{StormPlan, first_finding};
 use scenarios::ties::{Scope, TieCheck};
 use scenarios::{Scenario, ScenarioOptions, library};
 use sim_core::bench::{LoopSettings, WaitingScheduler};

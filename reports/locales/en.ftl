@@ -4647,7 +4647,7 @@ shell-help-kubernetes-settings = { $example }  also min_ready, budget, pre_stop;
 shell-help-files = { $example }  write a file, in memory only; also cat > FILE <<EOF
 shell-help-language = { $example }  with grep, sed, awk, jq, sort, xargs, read
 
-## Missions. Their own English texts are in scenarios/missions.
+## Missions. Their own English texts are in tools/missions.
 
 mission-chapter-build = Build a swarm
 mission-chapter-heal = Declare and heal

@@ -1,32 +1,66 @@
-//! Docker Swarm clusters that run in virtual time: as a value, and from scenario files.
+//! Scenario files, the cluster as a value, and the lab shell. Programs use them through the crate `scenarios`.
 //!
-//! ```
-//! use scenarios::cluster::{Cluster, secs};
-//!
-//! # fn main() -> Result<(), Box<dyn std::error::Error>> {
-//! let mut swarm = Cluster::builder().managers(3).workers(3).seed(7).start();
-//! swarm.docker("service create --name web --replicas 6 --publish 8080:80 nginx")?;
-//! swarm.run_for(secs(30));
-//! swarm.crash("worker-2");
-//! swarm.run_until(|swarm| swarm.service("web").running() == 6, secs(60))?;
-//! assert!(swarm.try_why("web.5")?.to_string().contains("worker-2"));
-//! # Ok(())
-//! # }
-//! ```
-//!
-//! | to | use |
-//! |---|---|
-//! | drive a cluster call by call, copy it and look at it | [`Cluster`] |
-//! | read a scenario file and run it with its expectations | [`Scenario`], [`runner::run`] |
-//! | type what tutorials type | [`lab::Lab`] |
-//! | search for runs that break an invariant | [`storm`] |
-//!
-//! Errors are reported as [`ScenarioError`]s with the place, the problem and a hint. Files are only read for `docker stack
-//! deploy` and the like: by [`Cluster::docker`] from the working directory, and by [`Scenario::parse_beside`] through its
-//! client.
+//! | step | module | result |
+//! |---|---|---|
+//! | read | `parse`, `file` | types that mirror the text |
+//! | resolve | `resolve` | a [`Scenario`] with ids, integer times and resolved names |
+//! | play | `load`, with `lab` | the same, with all that its scripts did as ordinary entries of the timeline |
+//! | run | `runner`, with `cluster` | a recording, and a verdict for each expectation |
 
-pub use scenarios_core::*;
-#[doc(inline)]
-pub use storms as storm;
-#[doc(hidden)]
-pub use {advice, dumps as dump, missions};
+pub mod budget;
+pub mod calls;
+pub mod cluster;
+pub mod controllers;
+pub mod declared;
+pub mod edit;
+pub mod entries;
+mod error;
+pub mod expect;
+mod explain;
+pub mod fault_plan;
+pub mod file;
+pub mod generated;
+pub mod health_checks;
+pub mod known_images;
+pub mod kubernetes;
+pub mod lab;
+pub mod lessons;
+pub mod library;
+pub mod load;
+pub mod parse;
+pub mod profile;
+mod prompt;
+pub mod rare_failures;
+pub mod reporting;
+mod resolve;
+pub mod runner;
+mod scenario;
+mod schema;
+pub mod sites;
+pub mod source;
+pub mod source_file;
+pub mod source_map;
+mod specs;
+mod statements;
+pub mod ties;
+mod unexpected;
+mod untested;
+mod words;
+pub mod yaml;
+pub mod zones;
+
+pub use cluster::Cluster;
+use docker_commands as docker;
+pub use docker_commands::{api, deploy_of_objects, shell, stack_deploy, suggest, units};
+pub use error::{CommandProblem, Location, NameKind, Problem, ScenarioError, ScenarioErrors};
+pub use expect::{
+    Bounds, ClusterCondition, CommandOutcome, ContainerCount, DataCondition, ExpectationSubject,
+    ExtendedCondition, ManagerCondition, NodeCondition, Objective, Replica, RequestCount, ServiceCondition,
+    TaskCondition, TaskName, TrafficCondition, When,
+};
+pub use explain::NoSuchTask;
+pub use parse::{BYTES_MAX, is_stack_file, keys, text_of};
+pub use scenario::{Expectation, Scenario, ScenarioOptions};
+pub use schema::json_schema;
+pub use stacks::limits;
+

@@ -1,5 +1,5 @@
 //! Storms find every deliberate defect. One of the `cargo long-tests`.
-use scenarios::storm::{Finding, StormPlan, findings_until, first_finding};
+use storms::{Finding, StormPlan, findings_until, first_finding};
 use sim_core::model::{Defect, Sabotage};
 
 /// Virtual minutes of faults per storm: few, because one of many short storms finds a defect sooner.

@@ -1,7 +1,7 @@
 //! Dumps as people bring them.
 use std::time::{Duration, UNIX_EPOCH};
 
-use scenarios::dump::{Dump, DumpError, DumpFile, Values};
+use dumps::{Dump, DumpError, DumpFile, Values};
 use scenarios::{Scenario, ScenarioOptions};
 
 /// A cluster with credentials in many places, each of which begins with `LEAK`.

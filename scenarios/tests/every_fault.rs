@@ -8,10 +8,10 @@ use reports::{Run, metrics_csv, run_json, story};
 use scenarios::reporting::{describe, finished_run};
 use scenarios::runner::{NoRunObserver, RunOptions, run};
 use scenarios::{Scenario, ScenarioOptions};
-use sim_core::internal::{FaultKind, Faults};
+use sim_core::model::{FaultKind, IdMap, Setup};
+use sim_core::record::events::Faults;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::Label;
-use sim_core::model::{IdMap, Setup};
 use sim_core::{Keep, NoObserver, Simulation};
 
 /// The faults of one run, and the subject about which `why` has to name the first of them. m1 leads, `web.1` runs on w1,

@@ -1,9 +1,12 @@
 //! Failure processes, entries that repeat, and the leader as a target.
 use expect_test::expect;
-use scenarios::internal::{EntryKind, WrittenEntry, parse_without};
+use scenarios::entries::{EntryKind, WrittenEntry};
+use scenarios::load::parse_without;
 use scenarios::runner::{NoRunObserver, RunOptions, RunOutcome, run};
 use scenarios::{Scenario, ScenarioOptions};
-use sim_core::internal::{FaultKind, Faults, fault_of};
+use sim_core::model::FaultKind;
+use sim_core::record::events::Faults;
+use sim_core::compat::notes::fault_of;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::{Label, Measurement};
 use stacks::Client;

@@ -7,7 +7,7 @@ mod pools;
 
 use std::collections::BTreeMap;
 
-use reports::internal::Leadership;
+use reports::analysis::leadership::Leadership;
 use scenarios::runner::{NoRunObserver, RunOptions, RunOutcome, run};
 use scenarios::{Scenario, ScenarioOptions, library};
 use sim_core::kernel::{SimDuration, Stream};

@@ -8,10 +8,11 @@ use std::path::Path;
 
 use expect_test::expect_file;
 use reports::LossCounts;
-use reports::internal::{FixStep, edit_lines, fix_sentence};
+use reports::analysis::fix::FixStep;
+use reports::wording::fixes::{edit_lines, fix_sentence};
 use reports::locale::Locale;
-use scenarios::advice::internal::find_repairs;
-use scenarios::advice::{RULES, Trial, search};
+use advice::setbacks::find_repairs;
+use advice::{RULES, Trial, search};
 use scenarios::runner::{NoRunObserver, RunOptions, RunOutcome, run};
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, library};
 use sim_core::kernel::SimTime;

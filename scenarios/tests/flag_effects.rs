@@ -22,7 +22,7 @@ const IGNORED: [&str; 4] = ["log-opt", "max-concurrent", "health-start-interval"
 
 /// The flags of a command with their values, from the list that also the parser is checked with.
 pub(crate) fn flags(command: &str) -> Vec<&'static str> {
-    let all = include_str!("../../docker/commands/testdata/flags.txt");
+    let all = include_str!("../docker/commands/testdata/flags.txt");
     let begins = |line: &&str| !line.starts_with(command);
     all.lines().skip_while(begins).skip(1).map_while(|line| line.strip_prefix("  ")).collect()
 }

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 use expect_test::expect;
 use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::{Scenario, ScenarioOptions, library};
-use sim_core::internal::{Exception, invariant_names};
+use sim_core::invariants::{Exception, invariant_names};
 use sim_core::model::Setup;
 
 use crate::docs::page;

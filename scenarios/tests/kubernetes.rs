@@ -6,7 +6,7 @@ mod serving;
 use expect_test::{Expect, expect};
 use scenarios::kubernetes::{self, Comparison, End, Measure, Value};
 use scenarios::runner::{self, NoRunObserver, RunOptions};
-use scenarios::storm::StormPlan;
+use storms::StormPlan;
 use scenarios::{Scenario, ScenarioOptions, library};
 use sim_core::Keep;
 use sim_core::metrics::keys;

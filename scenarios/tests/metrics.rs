@@ -9,7 +9,7 @@ use std::path::Path;
 
 use expect_test::expect_file;
 use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome, Verdict};
-use scenarios::storm::StormPlan;
+use storms::StormPlan;
 use scenarios::{Cluster, ManagerCondition, Scenario, ScenarioOptions, library};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::record::Keep;

@@ -4,10 +4,11 @@ use std::fmt::Write;
 
 use expect_test::expect;
 use scenarios::runner::{self, NoRunObserver, RunOptions};
-use scenarios::storm::StormPlan;
+use storms::StormPlan;
 use scenarios::{Scenario, ScenarioOptions};
 use sim_core::Recording;
-use sim_core::internal::obstacles::{Breakdown, GapEnd, Obstacle, ObstacleKind};
+use sim_core::metrics::obstacles::{Breakdown, GapEnd};
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::kernel::SimDuration;
 
 use crate::docs::page;

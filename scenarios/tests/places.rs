@@ -3,10 +3,11 @@ use std::fs;
 use std::path::Path;
 
 use expect_test::expect_file;
-use reports::internal::{Place, entry_clauses};
+use reports::analysis::places::Place;
+use reports::wording::entries::entry_clauses;
 use reports::locale::Locale;
 use reports::{Run, ScenarioInfo};
-use scenarios::internal::mark_generated;
+use scenarios::declared::mark_generated;
 use scenarios::reporting::places;
 use scenarios::runner::{NoRunObserver, RunOptions, RunOutcome, run};
 use scenarios::{Scenario, ScenarioOptions};

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use scenarios::runner::{self, NoRunObserver, RunOptions, Verdict};
-use scenarios::storm::{Excuse, Finding, StormPlan, first_finding, outcome, report_of, run};
+use storms::{Excuse, Finding, StormPlan, first_finding, outcome, report_of, run};
 use scenarios::{Scenario, ScenarioOptions};
 use sim_core::Keep;
 use sim_core::model::{Defect, Sabotage};

@@ -36,8 +36,6 @@ mod versions;
 
 #[cfg(test)]
 mod tests;
-
-pub use crate::compat::gossip::*;
 pub use message::RecordKey;
 
 use std::fmt;

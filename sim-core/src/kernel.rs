@@ -1,7 +1,7 @@
 //! The parts of a simulator that are independent of Swarm: time, random streams, digests, the event queue and the
 //! trace.
 mod bits;
-pub(crate) mod decimal;
+pub mod decimal;
 pub mod digest;
 mod logarithm;
 mod lookup;
@@ -20,10 +20,10 @@ pub use digest::{Digest, StateDigest};
 pub(crate) use lookup::LookupMap;
 pub use queue::{EventQueue, TimerId};
 pub use random::{Ppm, Stream, Streams};
-pub(crate) use ratio::Ratio;
+pub use ratio::Ratio;
 pub(crate) use shared::Shared;
 pub(crate) use sim_derive::StateDigest;
-pub(crate) use sort::SortIndirect;
+pub use sort::SortIndirect;
 pub use sorted::{SortedMap, SortedSet};
 pub use time::{SimDuration, SimTime};
 

@@ -59,28 +59,22 @@
 #![deny(clippy::float_arithmetic)]
 
 pub mod bench;
-#[doc(hidden)]
 pub mod client;
-mod cluster;
-mod compat;
-#[doc(hidden)]
+pub mod cluster;
+pub mod compat;
 pub mod gossip;
 mod inject;
-#[doc(hidden)]
-pub mod internal;
-mod invariants;
+pub mod invariants;
 pub mod kernel;
-mod manager;
+pub mod manager;
 mod mesh;
 pub mod metrics;
 pub mod model;
 mod net;
-mod node;
+pub mod node;
 pub mod policy;
-#[doc(hidden)]
 pub mod progress;
-mod protocol;
-#[doc(hidden)]
+pub mod protocol;
 pub mod proxy;
 mod raft;
 pub mod record;
@@ -88,7 +82,6 @@ pub mod run;
 mod store;
 #[cfg(test)]
 mod text_test;
-#[doc(hidden)]
 pub mod traffic;
 mod volumes;
 mod worker;
@@ -98,7 +91,6 @@ pub use cluster::{EngineQuery, EngineRefusal, EngineView, Membership, NamedAddre
 pub use manager::orchestrator::restart::StartWaits;
 pub use manager::orchestrator::update::{SlotWaits, UpdatePhase, UpdateWaits};
 pub use model::obstacle::RestartRefusal;
-#[doc(hidden)]
 pub use protocol::capture;
 pub use record::{Keep, Recorder, Recording};
 pub use run::{NoObserver, Observer, Simulation, Violation};

@@ -13,7 +13,7 @@ pub(crate) mod loops;
 pub(crate) mod orchestrator;
 pub(crate) mod reaper;
 pub(crate) mod role_manager;
-pub(crate) mod scheduler;
+pub mod scheduler;
 pub(crate) mod tie_breaker;
 
 mod capture;

@@ -7,18 +7,18 @@
 //!
 //! [`View::store`]: crate::View::store
 mod availability;
-pub(crate) mod conditions;
-pub(crate) mod counterfactual;
+pub mod conditions;
+pub mod counterfactual;
 mod data;
-pub(crate) mod history;
-pub(crate) mod impact;
+pub mod history;
+pub mod impact;
 pub mod keys;
 mod leader_changes;
 mod listed_as_healed;
 mod names;
 mod node_losses;
 mod object_index;
-pub(crate) mod obstacles;
+pub mod obstacles;
 mod origins;
 mod repetitions;
 mod replica_time_lost;
@@ -27,7 +27,7 @@ mod series;
 mod task_counts;
 mod task_failures;
 mod task_starts;
-pub(crate) mod time_series;
+pub mod time_series;
 mod time_to_detect;
 mod time_to_heal;
 mod time_to_lead;
@@ -37,7 +37,6 @@ mod totals;
 mod tests;
 
 use self::availability::AvailabilityTracker;
-#[doc(hidden)]
 pub use self::availability::Readiness;
 pub use self::names::Names;
 use self::node_losses::NodeLosses;
@@ -47,7 +46,6 @@ use self::obstacles::tracker::{Moment, ObstacleTracker};
 pub use self::origins::Origins;
 pub use self::repetitions::Repetitions;
 use crate::cluster::view::View;
-pub use crate::compat::metrics::*;
 use crate::kernel::{BitSet, Shared, SimDuration, SimTime, SortedSet};
 use crate::model::{
     AppliedFault, EventRecord, Fact, FactId, FactRecord, FailureCause, HostId, IdMap, NodeId, ServiceId,

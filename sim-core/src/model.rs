@@ -3,11 +3,11 @@
 //! Nothing here has behaviour of its own. Objects of the replicated store are immutable behind `Arc`; their rarely
 //! changed parts (specs, descriptions) have an `Arc` of their own, so that a new version of an object copies only a
 //! few words.
-pub(crate) mod calendar;
+pub mod calendar;
 pub mod cluster;
 pub mod command;
 pub mod constraint;
-pub(crate) mod csv;
+pub mod csv;
 pub mod details;
 pub mod endpoint;
 pub(crate) mod event;
@@ -19,40 +19,38 @@ pub mod fault;
 pub(crate) mod fault_kind;
 pub mod file;
 pub mod generic;
-pub(crate) mod go_template;
-pub(crate) mod hindrance;
+pub mod go_template;
+pub mod hindrance;
 pub mod ids;
 pub mod image;
-pub(crate) mod initial_state;
+pub mod initial_state;
 pub(crate) mod input;
-#[doc(hidden)]
 pub mod journal;
-pub(crate) mod json;
+pub mod json;
 pub mod network;
 pub mod network_extras;
 pub mod node;
 pub(crate) mod notice;
-pub(crate) mod obstacle;
+pub mod obstacle;
 pub(crate) mod paged;
-pub(crate) mod program;
-pub(crate) mod request_reason;
-pub(crate) mod reserved;
+pub mod program;
+pub mod request_reason;
+pub mod reserved;
 pub mod resources;
 mod root_certificate;
 pub mod sabotage;
 pub mod service;
 pub mod setup;
 pub mod spec;
-pub(crate) mod standalone;
+pub mod standalone;
 mod swarm_extras;
 pub mod task;
 pub mod template;
 pub mod token;
-pub(crate) mod unix_path;
+pub mod unix_path;
 pub mod version;
 pub mod volume;
 
-pub use crate::compat::model::*;
 pub use cluster::{Cluster, ClusterSpec, HEARTBEAT_EPSILON, RaftConfig, TokenGenerations};
 pub use command::DockerCommand;
 pub use constraint::{Constraint, ConstraintError};
@@ -60,7 +58,10 @@ pub use endpoint::{
     AttachedNetwork, BackendChange, BackendEvent, EndpointId, EndpointRecord, RecordChange, RecordEvent,
     ServiceRecord,
 };
-pub(crate) use event::{AppliedFault, Event, EventRecord, FaultLog};
+pub use event::FaultLog;
+pub use event::EventRecord;
+pub use event::Event;
+pub use event::AppliedFault;
 pub use explanation::{ExplainRequest, Explanation, Explanations};
 pub use extended_fault::{ExtendedFault, Firewall, LogOnFullDisk, Packets};
 pub use fact::InfrastructureEvent;
@@ -75,12 +76,15 @@ pub use fact::{StandaloneEvent, StandaloneFact};
 pub use failure::{Failure, FailureCause, FailureDetail};
 pub(crate) use fault::Heading;
 pub use fault::{ContainerAction, EndSignal, Fault, Place, RegistryState, SwarmPort};
-pub(crate) use fault_kind::FaultKind;
+pub use fault_kind::FaultKind;
 pub use file::{File, FileKind, FileReference, FileSpec, FileTarget};
 pub use ids::{
     ClusterId, FileId, HostId, IdMap, NetworkId, NodeId, ObjectId, ServiceId, TaskId, TrafficId, ZoneId,
 };
-pub(crate) use input::{Action, CommandOptions, ImageBehaviour, RunInput};
+pub(crate) use input::Action;
+pub use input::RunInput;
+pub use input::ImageBehaviour;
+pub use input::CommandOptions;
 pub use network::{
     AllocatedSubnet, Endpoint, Network, NetworkAttachment, NetworkSpec, Subnet, SubnetSpec, VirtualIp,
 };

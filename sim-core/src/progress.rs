@@ -9,8 +9,6 @@ mod display;
 mod screen;
 mod standing;
 mod wait;
-
-pub use crate::compat::progress::*;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 

@@ -17,7 +17,7 @@ mod network_orders;
 mod outages;
 mod request;
 mod timers;
-pub(crate) mod usage;
+pub mod usage;
 mod validity;
 
 pub(crate) use addresses::ForeignAddress;

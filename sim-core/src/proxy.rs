@@ -13,7 +13,7 @@ mod review;
 mod routing;
 mod rule;
 mod running;
-pub(crate) mod traefik;
+pub mod traefik;
 mod values;
 
 use std::fmt::Debug;

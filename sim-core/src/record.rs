@@ -2,15 +2,15 @@
 //!
 //! A run with ten thousand tasks has a million facts, and most tests need none of them. Reports that print
 //! facts or follow causes must request them before the run.
-pub(crate) mod counterfactuals;
-pub(crate) mod events;
+pub mod counterfactuals;
+pub mod events;
 mod forgetting;
-pub(crate) mod measures;
+pub mod measures;
 mod networks;
-pub(crate) mod quotations;
+pub mod quotations;
 mod reachability;
 mod repetitions;
-pub(crate) mod restart_loops;
+pub mod restart_loops;
 mod sampler;
 mod specs;
 

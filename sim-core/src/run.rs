@@ -1,7 +1,7 @@
 //! The main loop, which connects the event queue, the cluster and the observers.
 mod hosts;
 mod measuring;
-pub(crate) mod messages;
+pub mod messages;
 mod shortcuts;
 mod stepping;
 

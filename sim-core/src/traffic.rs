@@ -31,7 +31,7 @@ mod icmp;
 mod knowledge;
 mod losses;
 mod meter;
-pub(crate) mod reasons;
+pub mod reasons;
 mod request;
 mod retransmission;
 mod seconds;
@@ -40,7 +40,7 @@ mod server;
 mod serving;
 mod sockets;
 mod source;
-pub(crate) mod tally;
+pub mod tally;
 mod waits;
 
 #[cfg(test)]

@@ -8,10 +8,7 @@ use proptest::prelude::any;
 use proptest::strategy::{NewTree, Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use scenarios::runner::{NoRunObserver, RunObserver};
-use scenarios::storm::internal::{
-    Base, Bounds, Case, Changes, ControllerOutcome, CrashPoints, Ending, Exercise, Forks, Outcome,
-    Properties, Window, coverage, expectation_lines, overlooks_zones, search, simpler, untested,
-};
+use storms::around::{Base, Bounds, Case, Changes, ControllerOutcome, CrashPoints, Ending, Exercise, Forks, Outcome, Properties, Window, coverage, expectation_lines, overlooks_zones, search, simpler, untested};
 use sim_core::kernel::Stream;
 
 use super::check::{self, Check, Failed};

@@ -1,5 +1,5 @@
 //! A generated case as plain data.
-use scenarios::storm::internal::StepKind;
+use storms::around::StepKind;
 
 use super::{CommandKind, FaultKind, ServiceOption};
 use crate::{Availability, Scenario, ScenarioOptions, SimDuration};

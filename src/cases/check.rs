@@ -4,13 +4,13 @@ use std::fmt;
 use std::mem::discriminant;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use reports::internal::{CONTROLLER_LINES_MAX, controllers_text};
+use reports::formats::controllers::{CONTROLLER_LINES_MAX, controllers_text};
 use reports::locale::Locale;
 use reports::plural;
 use scenarios::edit;
-use scenarios::internal::Trial;
+use scenarios::cluster::Trial;
 use scenarios::runner::RunObserver;
-use scenarios::storm::internal::{Ending, Window};
+use storms::around::{Ending, Window};
 use serde_json::Map;
 
 use super::{Exercised, FaultKind};

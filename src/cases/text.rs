@@ -2,8 +2,8 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use scenarios::internal::GENERATED;
-use scenarios::storm::internal::{PlannedStep, Target, host_fault};
+use scenarios::cluster::GENERATED;
+use storms::around::{PlannedStep, Target, host_fault};
 
 use super::case::{Action, ClusterCase, DELAYS, Host, Service, Step};
 use super::{CommandKind, FaultKind, ServiceOption};

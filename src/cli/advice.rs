@@ -1,16 +1,17 @@
 //! Makes the further runs about the incidents of a run, in parallel and with progress: without their causes, and with each piece of advice.
 use reports::{LossCounts, Remedy};
 use scenarios::Scenario;
-use scenarios::advice::internal::{RepairResult, RepairTrial, Runner};
-use scenarios::advice::{self, Trial};
-use scenarios::internal::has_controllers;
+use advice::setbacks::{RepairResult, RepairTrial};
+use advice::remedies::Runner;
+use advice::{self, Trial};
+use scenarios::controllers::has_controllers;
 use scenarios::runner::RunOutcome;
 
 use crate::{parallel, progress};
 
 /// The repairs for the obstacles of a run, and the changes that were tried against its lost requests.
 pub(crate) fn remedies(scenario: &Scenario, outcome: &RunOutcome) -> Vec<Remedy> {
-    advice::internal::remedies(scenario, outcome, &mut OnAllCpus)
+    advice::remedies::remedies(scenario, outcome, &mut OnAllCpus)
 }
 
 struct OnAllCpus;
@@ -36,7 +37,7 @@ pub(crate) fn check_causes(scenario: &Scenario, outcome: &mut RunOutcome) {
     if has_controllers(&scenario.setup) {
         return;
     }
-    advice::internal::check_causes(scenario, outcome, |forks, finish| {
+    advice::causes::check_causes(scenario, outcome, |forks, finish| {
         run_all(forks, "runs that check causes", |_| "without a command or fault".to_owned(), finish)
             .into_iter()
             .flatten()

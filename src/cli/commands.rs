@@ -27,7 +27,7 @@ pub(crate) mod sweep;
 pub(crate) mod test;
 pub(crate) mod why;
 
-use scenarios::internal::has_controllers;
+use scenarios::controllers::has_controllers;
 use scenarios::kubernetes::End;
 use scenarios::reporting::{describe, expectations};
 use scenarios::{Scenario, ScenarioOptions, limits};
@@ -63,7 +63,7 @@ fn stack_for_both(
     scenario: &Scenario,
     until: Option<SimTime>,
 ) -> Result<Option<Scenario>, CliError> {
-    if reports::internal::is_long_run(&scenario.setup) {
+    if reports::analysis::run::is_long_run(&scenario.setup) {
         let problem = "a long run cannot be compared with Kubernetes, whose model has no fast-forward";
         return Err(CliError::refused(
             problem,
@@ -71,7 +71,7 @@ fn stack_for_both(
         ));
     }
     let extend = || {
-        let mut extended = scenarios::internal::with_update_and_loss(scenario);
+        let mut extended = scenarios::kubernetes::stack::with_update_and_loss(scenario);
         extended.setup.until = until.unwrap_or(extended.setup.until);
         extended
     };

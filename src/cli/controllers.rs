@@ -9,8 +9,11 @@ mod isolation;
 #[cfg(unix)]
 mod sockets;
 
-use reports::internal::{ControllerDefect, TickEnd, VerdictNotes, time_as_written};
-use scenarios::internal::{DeclaredController, SharedProgram, bind_programs};
+use reports::analysis::controllers::{ControllerDefect, TickEnd};
+use reports::analysis::verdict_notes::VerdictNotes;
+use reports::wording::time::time_as_written;
+use scenarios::controllers::DeclaredController;
+use scenarios::cluster::processes::seam::{SharedProgram, bind_programs};
 use scenarios::runner::RunOutcome;
 use scenarios::{Problem, Scenario, ScenarioError, ScenarioErrors, suggest};
 

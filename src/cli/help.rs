@@ -7,7 +7,7 @@ use std::fmt::Write as _;
 
 use clap::builder::{StyledStr, Styles};
 use clap::{Command, CommandFactory};
-use reports::internal::wrapped;
+use reports::wording::text::wrapped;
 
 pub(crate) use self::pages::{EXIT_CODES, Example, FIRST_EXAMPLES, GROUPS, Page, QUESTIONS};
 use crate::arguments::Arguments;

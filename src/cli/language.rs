@@ -20,6 +20,6 @@ pub(crate) fn chosen(flag: Option<Locale>) -> Locale {
 /// Makes a broken or untranslated message an internal error, if the tests ask for that.
 pub(crate) fn check_messages_if_asked() {
     if std::env::var_os("SWARM_SIM_CHECK_MESSAGES").is_some() {
-        reports::internal::panic_on_broken_messages();
+        reports::wording::locale::strict::panic_on_broken_messages();
     }
 }

@@ -13,7 +13,7 @@ use anstream::stream::{AsLockedWrite, RawStream};
 use anstream::{AutoStream, ColorChoice};
 use anstyle::{AnsiColor, Style};
 use reports::document::{Block, terminal};
-use reports::internal::Screen;
+use reports::wording::text::Screen;
 use reports::{Text, Tone};
 use scenarios::limits::Exceeded;
 

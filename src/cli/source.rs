@@ -15,10 +15,10 @@ pub(crate) mod year;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-pub(crate) use plans::internal::STATED_NODES;
-use plans::internal::Year;
-use reports::internal::{Untested, UntestedKind};
-use scenarios::internal::{generated_label, mark_generated};
+pub(crate) use plans::scenario::STATED_NODES;
+use plans::audit::year::Year;
+use reports::analysis::untested::{Untested, UntestedKind};
+use scenarios::declared::{generated_label, mark_generated};
 use scenarios::runner::RunOutcome;
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, lab, library};
 use sim_core::model::setup::Ties;
@@ -179,7 +179,7 @@ impl ScenarioSource {
     /// What is assumed about the nodes, images and variables of a stack file, a line for each.
     pub(crate) fn assumptions(&self, scenario: &Scenario) -> Vec<String> {
         let mut all = Vec::from_iter(self.has_assumed_nodes.then(|| ASSUMED_NODES.to_owned()));
-        all.extend(sweeps::internal::assumption_lines(scenario, self.has_assumed_labels));
+        all.extend(sweeps::assumptions::assumption_lines(scenario, self.has_assumed_labels));
         all.extend(self.unknown.iter().chain(&self.caveats).cloned());
         if self.is_stack { all } else { Vec::new() }
     }

@@ -10,7 +10,7 @@ use rustyline::hint::Hinter;
 use rustyline::history::MemHistory;
 use rustyline::validate::Validator;
 use rustyline::{CompletionType, Config, Context, Editor, Helper};
-use scenarios::lab::internal::Progress;
+use scenarios::lab::draft::Progress;
 use scenarios::lab::{self, Exchange, Lab, Printed};
 use sim_core::metrics::ObjectIndex;
 use stacks::Client;
@@ -122,7 +122,7 @@ pub(crate) fn show(
         if !is_typed || exchanges.len() > 1 {
             let host = lab.cluster().objects().names().host(exchange.host);
             let line = exchange.line.replace('\n', &format!("\n{CONTINUED}"));
-            text.push(Tone::Command, sim_core::internal::prompt(host, exchange.container.as_deref()) + &line);
+            text.push(Tone::Command, sim_core::model::setup::shell::prompt(host, exchange.container.as_deref()) + &line);
             text.end_line();
         }
         text.append(reports::shell::output(exchange, locale));

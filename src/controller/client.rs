@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use docker_api::{FromJson, Node, Service, ServiceSpec, Task};
 use percent_encoding::{NON_ALPHANUMERIC, PercentEncode, utf8_percent_encode};
-use scenarios::internal::{ApiRequest, ApiResponse, Resume, Yield};
+use scenarios::cluster::processes::seam::{ApiRequest, ApiResponse, Resume, Yield};
 use serde_json::{Value, json};
 use sim_core::model::HostId;
 

@@ -5,8 +5,9 @@ use std::sync::mpsc::{self, Receiver, Sender};
 use std::thread::JoinHandle;
 
 use daemon::ControllerApi;
-use reports::internal::ControllerDefect;
-use scenarios::internal::{DeclaredController, EngineApi, Process, Program, Resume, Yield};
+use reports::analysis::controllers::ControllerDefect;
+use scenarios::controllers::DeclaredController;
+use scenarios::cluster::processes::seam::{EngineApi, Process, Program, Resume, Yield};
 use sim_core::model::{HostId, Setup};
 
 use super::client::{Disk, lock};

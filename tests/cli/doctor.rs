@@ -10,15 +10,16 @@ use std::path::Path;
 use std::sync::Arc;
 
 use expect_test::expect_file;
-use plans::dump::Digests;
-use plans::internal::{Checkup, conceal_with_engine, diagnoses_page};
+use plans::dump::{Digests, conceal_with_engine};
+use plans::doctor::Checkup;
 use scenarios::cluster::secs;
-use scenarios::dump::internal::{LocalEngine, read_with_engine};
-use scenarios::dump::{Dump, DumpFile};
-use scenarios::internal::Meter;
+use dumps::engine::LocalEngine;
+use dumps::read::read_with_engine;
+use dumps::{Dump, DumpFile};
+use scenarios::budget::Meter;
 use scenarios::{Cluster, Scenario, ScenarioOptions};
 use serde_json::Value;
-use sim_core::internal::engine_document;
+use sim_core::cluster::engine_api::engine_document;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::HostId;
 use sim_core::{EngineQuery, Keep};
@@ -174,7 +175,7 @@ fn the_manual_has_all_diagnoses() {
     let page = include_str!("../../docs/appendix/diagnoses.md");
     let introduction = page.split("\n## ").next().unwrap_or_default();
     expect_file!["../../docs/appendix/diagnoses.md"]
-        .assert_eq(&format!("{introduction}{}", diagnoses_page()));
+        .assert_eq(&format!("{introduction}{}", plans::doctor::page()));
 }
 
 #[test]

@@ -3,10 +3,14 @@ use std::fmt::Write;
 use std::fs;
 
 use expect_test::expect_file;
-use reports::internal::{Anomaly, RepairSubject, RepairVerdict, Role, Roles, Setback};
+use reports::analysis::anomalies::Anomaly;
+use reports::analysis::repairs::{RepairSubject, RepairVerdict};
+use reports::analysis::profile::Role;
+use reports::analysis::roles::Roles;
+use reports::analysis::setbacks::Setback;
 use reports::locale::Locale;
 use reports::{Run, ScenarioInfo};
-use scenarios::advice::internal::{RepairTrial, find_repairs};
+use advice::setbacks::{RepairTrial, find_repairs};
 use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
 use scenarios::{Scenario, ScenarioOptions};
 use sim_core::Keep;

@@ -6,7 +6,7 @@ use expect_test::expect;
 use scenarios::lab::{Lab, PLAYGROUND};
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Value, json};
-use sim_core::internal::CheckVerdict;
+use sim_core::model::program::check::CheckVerdict;
 use sim_core::model::spec::{ContainerSpec, HealthConfig};
 use stacks::Client;
 

@@ -103,7 +103,7 @@ fn a_scenario_does_not_take_the_flag() {
 
 #[test]
 fn an_unchanged_stack_changes_nothing_in_its_real_dump() {
-    let recording = concat!(env!("CARGO_MANIFEST_DIR"), "/conformance/data/proxy/unchanged-redeploy");
+    let recording = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/conformance/data/proxy/unchanged-redeploy");
     let plan = run(
         recording.as_ref(),
         &["plan", "-c", "stack.yml", "--cluster", "cluster.json", "--format", "json"],

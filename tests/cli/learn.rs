@@ -7,7 +7,7 @@ use std::fs::{self, File};
 use std::path::Path;
 
 use reports::locale::Locale;
-use scenarios::missions::course;
+use missions::course;
 use serde_json::Value;
 
 use crate::common::{ProgramOutput, command, finish, folder, run};
@@ -62,7 +62,7 @@ fn each_mission_proves_its_answer_and_only_its_solution_reaches_the_goal() {
 fn the_course_is_complete_in_every_language_and_no_letter_is_a_good_guess() {
     let mut rights = [0; 3];
     for entry in course::entries() {
-        let mission = scenarios::missions::Mission::parse(entry.text, entry.name);
+        let mission = missions::Mission::parse(entry.text, entry.name);
         let mission = mission.unwrap_or_else(|errors| panic!("{errors}"));
         assert_eq!(
             (mission.name.as_str(), course::find(&entry.number.to_string())),

@@ -2,7 +2,7 @@
 use std::cell::Cell;
 
 use reports::locale::Locale;
-use scenarios::internal::LiveRun;
+use scenarios::runner::live::LiveRun;
 use scenarios::runner::RunObserver;
 use scenarios::{Scenario, ScenarioOptions, lab};
 use serde_json::{Value, json};

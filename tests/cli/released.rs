@@ -1,6 +1,6 @@
 //! What the releases have written, opened by today's program.
-#[path = "../compat/tests/corrected.rs"]
 mod corrected;
+mod scenario_files;
 mod interface;
 mod pins;
 

@@ -5,7 +5,7 @@ use std::fs;
 
 use expect_test::expect_file;
 use serde_json::Value;
-use sim_core::internal::requests::RequestReasonKind;
+use sim_core::model::request_reason::RequestReasonKind;
 
 use crate::common::{folder, run, with_advice};
 use crate::transcripts::assert_cases;

@@ -2,7 +2,7 @@
 use std::fs;
 
 use expect_test::expect;
-use scenarios::storm::StormPlan;
+use storms::StormPlan;
 
 use crate::common::{folder, run};
 

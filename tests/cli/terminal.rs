@@ -5,7 +5,7 @@ use std::io::{BufRead, BufReader};
 use std::process::Stdio;
 use std::rc::Rc;
 
-use reports::internal::progress::{Unit, listen};
+use reports::progress::{Unit, listen};
 use scenarios::kubernetes::{self, End};
 use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::{Scenario, ScenarioOptions};

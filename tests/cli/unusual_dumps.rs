@@ -266,7 +266,7 @@ fn an_audit_names_a_node_by_its_id_if_docker_would_not_find_its_name() {
 
 #[test]
 fn the_offset_of_a_time_needs_no_colon() {
-    let time = scenarios::dump::internal::time;
+    let time = dumps::objects::time;
     let noon = time("2026-03-01T12:00:00.5Z");
     assert!(noon.is_some());
     for text in [

@@ -21,7 +21,7 @@ from script import LIBRARY, ROOT
 
 RESULTS = Path(__file__).parent / "results.json"
 DIFFERENCES = Path(__file__).parent / "differences.toml"
-TABLE_PAGE = ROOT / "conformance/STATUS.md"
+TABLE_PAGE = ROOT / "tests/conformance/STATUS.md"
 SUMMARY_PAGE = ROOT / "docs/concepts/fidelity.md"
 BEGIN = "<!-- tests/real-swarm/status.py writes from here -->\n"
 END = "<!-- to here -->\n"

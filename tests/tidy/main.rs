@@ -3,7 +3,6 @@ mod comments;
 mod manual;
 mod modules;
 mod paths;
-mod released_forms;
 mod reports;
 mod sources;
 mod writers;
@@ -30,7 +29,7 @@ const CRATES: Layers = &[
     &["plans", "sweeps", "viewer", "conformance", "benches"],
     &["daemon", "browser"],
     &["swarm-sim"],
-    &["compat", "fuzz", "own-policy", "workspace-hack"],
+    &["fuzz", "own-policy", "workspace-hack"],
 ];
 
 /// The crates whose modules have a stated order.
@@ -54,7 +53,7 @@ const MODULES: &[(&str, Layers)] = &[
         ],
     ),
     ("reports/src/lib.rs", &[&["analysis"], &["wording"], &["formats"]]),
-    ("scenarios/core/src/lib.rs", &[&["file"], &["resolve"], &["cluster"], &["lab"], &["load"], &["runner"]]),
+    ("scenarios/src/lib.rs", &[&["file"], &["resolve"], &["cluster"], &["lab"], &["load"], &["runner"]]),
     ("tools/plans/src/lib.rs", &[&["inputs"], &["trial"], &["findings"], &["plan", "audit"], &["render"]]),
     (
         "tools/daemon/src/lib.rs",

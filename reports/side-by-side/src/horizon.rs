@@ -4,10 +4,9 @@ use std::sync::Arc;
 use kubernetes::Fact;
 use kubernetes::fact::{NodeEvent, PodEvent, Progress, WorkloadEvent};
 use sim_core::Recording;
-use sim_core::internal::RunInput;
+use sim_core::model::{RunInput, self, Setup, TaskId, UpdateState};
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::metrics::{ServiceEntry, keys};
-use sim_core::model::{self, Setup, TaskId, UpdateState};
 
 use crate::translation::{EXTENSION_MAX, Translation};
 

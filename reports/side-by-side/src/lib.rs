@@ -26,12 +26,11 @@ mod words;
 use std::sync::Arc;
 
 use kubernetes::Outcome;
-pub use kubernetes::setup::{Amount, Budget};
-use reports::internal::progress;
+use reports::progress;
 use sim_core::Recording;
-use sim_core::internal::RunInput;
+use sim_core::model::{RunInput, HostId, ObjectId, Setup};
 use sim_core::kernel::SimTime;
-use sim_core::model::{HostId, ObjectId, Setup};
+pub use kubernetes::setup::{Amount, Budget};
 
 pub use self::horizon::End;
 pub use self::metrics::{Measure, Metric, Value};
@@ -69,7 +68,7 @@ struct Runs {
 
 /// Runs a cluster under Kubernetes, and reports its progress.
 fn run_kubernetes(setup: &kubernetes::Setup, seed: u64, until: SimTime) -> Outcome {
-    kubernetes::internal::run_with_progress(setup, seed, until, &mut |now| progress::report_time(now, until))
+    kubernetes::cluster::run_with_progress(setup, seed, until, &mut |now| progress::report_time(now, until))
 }
 
 impl Comparison {

@@ -3,8 +3,7 @@ mod story;
 
 use reports::phrases::wrap;
 use reports::{Table, Text, Tone, on_one_line};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
 
 use crate::trials::Trial;
 use crate::words::{System, span, time};

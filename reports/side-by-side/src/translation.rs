@@ -19,10 +19,10 @@ use std::sync::Arc;
 use kubernetes::setup::{Action, NodeSpec};
 use reports::{Tone, on_one_line, phrases};
 use sim_core::Recording;
-use sim_core::internal::{Faults, RunInput, SortIndirect};
-use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::record::events::Faults;
+use sim_core::model::{RunInput, Availability, CommandId, Fact, HostId, NodeId, NodeRole, Setup};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::{Start, Stimulus};
-use sim_core::model::{Availability, CommandId, Fact, HostId, NodeId, NodeRole, Setup};
 
 pub(crate) use self::gaps::Gaps;
 pub(crate) use self::notes::Notes;

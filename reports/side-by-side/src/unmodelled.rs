@@ -6,12 +6,10 @@ use kubernetes::Outcome;
 use kubernetes::fact::{ContainerEvent, Deletion, PodEvent};
 use kubernetes::setup::{Action, Command};
 use sim_core::Recording;
-use sim_core::internal::{Event, Events, RunInput, SortIndirect};
-use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::model::{Event, RunInput, DataCertainty, DataEvent, Fact, NeedFact, OomScope, ServiceMode, ServiceSpec, TaskId, TaskState};
+use sim_core::record::events::Events;
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::{Origin, SecondWriter};
-use sim_core::model::{
-    DataCertainty, DataEvent, Fact, NeedFact, OomScope, ServiceMode, ServiceSpec, TaskId, TaskState,
-};
 
 use crate::sides::Side;
 use crate::translation::{Gaps, Translation, may_give_up};

@@ -1,7 +1,7 @@
 //! Harm that is neither a missing replica nor a failed request. Each kind has a file, which reads it from the facts.
 pub(crate) mod exits;
 mod idle;
-pub(crate) mod kills;
+pub mod kills;
 pub(crate) mod names;
 pub(crate) mod overlaps;
 pub(crate) mod scalings;
@@ -10,8 +10,8 @@ pub(crate) mod work;
 use std::cmp::Reverse;
 use std::ops::Range;
 
-use sim_core::internal::{Exception, SortIndirect};
-use sim_core::kernel::{SimDuration, SimTime, SortedMap};
+use sim_core::invariants::Exception;
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap};
 use sim_core::model::{CommandId, FactId, ServiceSpec, Setup};
 use sim_core::{Recording, RestartRefusal};
 

@@ -1,5 +1,5 @@
 //! Which nodes count for utilization, in charts, summaries and sweeps.
-use sim_core::internal::measure::NodeSample;
+use sim_core::metrics::time_series::NodeSample;
 use sim_core::model::{Availability, NodeState};
 
 /// Why a host cannot take tasks, in a few words. `None` if it is available.

@@ -1,9 +1,9 @@
 //! How long nodes kept sending connections to backends at which requests failed.
 
 use sim_core::Recording;
-use sim_core::internal::{FaultKind, Faults};
+use sim_core::model::{FaultKind, BackendEvent, Fact, FactRecord, Failure, HostId, RequestsFailed, TaskId, TrafficId};
+use sim_core::record::events::Faults;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
-use sim_core::model::{BackendEvent, Fact, FactRecord, Failure, HostId, RequestsFailed, TaskId, TrafficId};
 
 /// A backend in the load balancer of one node.
 pub(crate) type NodeBackend = (HostId, TaskId);

@@ -28,7 +28,7 @@ mod target;
 mod tasks;
 
 use sim_core::Recording;
-use sim_core::internal::{Events, Faults};
+use sim_core::record::events::{Events, Faults};
 use sim_core::kernel::SortedMap;
 use sim_core::model::{FactId, FactRecord, HostId, ServiceId, TaskState};
 

@@ -115,7 +115,7 @@ impl<'a> Causes<'a> {
 
 /// True if a fact that is the cause of another one is a fault. The note of an author causes nothing.
 pub(crate) fn is_fault_cause(cause: &Fact) -> bool {
-    sim_core::internal::is_fault_or_note(cause)
+    sim_core::compat::events::is_fault_or_note(cause)
 }
 
 /// True if a container has exited, or was lost with its host.

@@ -1,11 +1,11 @@
 //! Health checks whose commands ask for each other's names. Commands are not carried out, so such checks pass here unless
 //! the image has `health.needs`, but they never do in a real swarm.
 
-use shell::internal::{Call, outline, outline_of_check, script_at};
+use shell::{Call, outline, outline_of_check, script_at};
 use sim_core::Recording;
-use sim_core::internal::{Event, Events};
+use sim_core::model::{Event, Fact, NeedFact, NeedReaction, NetworkId, ServiceId, ServiceSpec};
+use sim_core::record::events::Events;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
-use sim_core::model::{Fact, NeedFact, NeedReaction, NetworkId, ServiceId, ServiceSpec};
 
 use crate::analysis::cycles::cycles;
 

@@ -2,8 +2,7 @@
 
 use petgraph::algo::{astar, kosaraju_scc};
 use petgraph::graph::{DiGraph, NodeIndex};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedMap;
+use sim_core::kernel::{SortIndirect, SortedMap};
 use sim_core::model::ServiceId;
 
 /// One cycle for each group of services that need each other, without the repeated service at its end. It is the shortest

@@ -1,11 +1,9 @@
 //! Services that cannot start because each needs the next one first.
 
 use sim_core::Recording;
-use sim_core::internal::{Event, EventRecord, Events};
+use sim_core::model::{Event, EventRecord, Absence, Fact, FactId, MissingNeed, NeedFact, NeedReaction, ServiceId, TaskId, TaskState};
+use sim_core::record::events::Events;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
-use sim_core::model::{
-    Absence, Fact, FactId, MissingNeed, NeedFact, NeedReaction, ServiceId, TaskId, TaskState,
-};
 
 use crate::analysis::cycles::cycles;
 

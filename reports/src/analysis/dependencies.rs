@@ -1,7 +1,7 @@
 //! What the answers of a service depend on: routes through proxies, calls and ports.
-use sim_core::internal::{Event, Events};
+use sim_core::model::{Event, HostId, ProxyFact, ServiceId, Subject};
+use sim_core::record::events::Events;
 use sim_core::model::setup::{Origin, Traffic};
-use sim_core::model::{HostId, ProxyFact, ServiceId, Subject};
 
 use crate::Run;
 use crate::analysis::blame::is_client;

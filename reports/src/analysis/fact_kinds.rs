@@ -1,12 +1,9 @@
 //! The kinds of facts, and how much each one matters.
-use sim_core::internal::Faults;
+use sim_core::record::events::Faults;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::node::{CallFailure, NodeMessage};
 use sim_core::model::task::NonZeroExit;
-use sim_core::model::{
-    BackendEvent, ContainerEvent, Fact, FactRecord, Loss, ManagerEvent, NodeRole, NodeState, RaftRole,
-    SessionEvent, Subject, TaskId, TaskState, UpdateState,
-};
+use sim_core::model::{BackendEvent, ContainerEvent, Fact, FactRecord, Loss, ManagerEvent, NodeRole, NodeState, RaftRole, SessionEvent, Subject, TaskId, TaskState, UpdateState};
 
 /// The importance of a fact in the story.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,9 +2,9 @@
 //! name. Traces, JSON and CSV list each fault by itself.
 
 use sim_core::Recording;
-use sim_core::internal::{AppliedFault, FaultKind, Faults, SortIndirect};
-use sim_core::kernel::{SimTime, SortedMap, SortedSet};
-use sim_core::model::{FactId, HostId, Place, SwarmPort};
+use sim_core::model::{AppliedFault, FaultKind, FactId, HostId, Place, SwarmPort};
+use sim_core::record::events::Faults;
+use sim_core::kernel::{SortIndirect, SimTime, SortedMap, SortedSet};
 
 /// Faults at one instant that differ only in their targets.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -13,9 +13,8 @@ mod reasons;
 use std::cmp::Reverse;
 use std::ops::Range;
 
-use sim_core::internal::SortIndirect;
-use sim_core::internal::obstacles::ObstacleTime;
-use sim_core::kernel::{SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SortIndirect, SimTime, SortedMap, SortedSet};
+use sim_core::metrics::obstacles::ObstacleTime;
 use sim_core::model::{FactId, TrafficId};
 
 pub(crate) use self::cost::{Cost, RequestLoss};

@@ -1,8 +1,7 @@
 //! How long jobs took, and how long their tasks waited to start.
 use sim_core::Recording;
-use sim_core::internal::SortIndirect;
-use sim_core::internal::measure::{JobRun, TimeSeries};
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SortIndirect, SimDuration};
+use sim_core::metrics::time_series::{JobRun, TimeSeries};
 
 /// All executions of jobs.
 pub(crate) struct Jobs {

@@ -1,7 +1,7 @@
 //! Why a node could not join a swarm in time.
-use sim_core::internal::{AppliedFault, FaultKind, Faults};
+use sim_core::model::{AppliedFault, FaultKind, Fact, FactRecord, Place, Subject, SwarmPort};
+use sim_core::record::events::Faults;
 use sim_core::model::details::ErrorReason;
-use sim_core::model::{Fact, FactRecord, Place, Subject, SwarmPort};
 
 use crate::Run;
 

@@ -1,6 +1,5 @@
 //! The kinds of harm that a run can end with.
-use sim_core::internal::measure::Ratio;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{Ratio, SimTime};
 
 /// Harm that goes on at the end of a run. It prints as one English clause.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,7 +62,6 @@ impl HarmKind {
     }
 }
 
-#[doc(hidden)]
 impl LastingHarm {
     /// A site that has only this availability.
     #[must_use]

@@ -1,6 +1,6 @@
 //! When the container of each task has started and ended, and what has ended it.
 use sim_core::Recording;
-use sim_core::internal::{Replica, replica};
+use sim_core::record::restart_loops::{Replica, replica};
 use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::model::{ContainerEvent, Fact, FactId, FactRecord, HostId, ServiceSpec, TaskId, TaskState};
 use sim_core::record::Existence;

@@ -10,13 +10,9 @@ mod remedy;
 
 use std::sync::{Arc, OnceLock};
 
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::{Load, Traffic};
-use sim_core::model::{
-    Fact, FactId, FactRecord, Failure, FailureDetail, HostId, NetworkId, ObjectId, ProxyFailure,
-    ProxyProblem, RequestsFailed, ServiceId, TaskId, TrafficId,
-};
+use sim_core::model::{Fact, FactId, FactRecord, Failure, FailureDetail, HostId, NetworkId, ObjectId, ProxyFailure, ProxyProblem, RequestsFailed, ServiceId, TaskId, TrafficId};
 
 pub use self::counts::LossCounts;
 pub(crate) use self::counts::{Drawback, Saving};

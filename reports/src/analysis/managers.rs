@@ -1,9 +1,8 @@
 //! Whether the managers can have a leader at the end of a run: how many are up, how many are needed, and what keeps the others away.
-use sim_core::internal::{Conditions, FaultKind, Faults};
+use sim_core::metrics::conditions::Conditions;
+use sim_core::model::{FaultKind, Fact, FactId, FactRecord, HostId, ManagerEvent, NodeRole, NodeState, Subject, SwarmPort};
+use sim_core::record::events::Faults;
 use sim_core::kernel::{Ppm, SortedMap, SortedSet};
-use sim_core::model::{
-    Fact, FactId, FactRecord, HostId, ManagerEvent, NodeRole, NodeState, Subject, SwarmPort,
-};
 use sim_core::{RaftMember, Recording};
 
 use crate::Run;

@@ -1,6 +1,5 @@
 //! The mounts through which a service keeps data. Advice must not endanger them.
-use sim_core::internal::unix_path;
-use sim_core::model::ServiceSpec;
+use sim_core::model::{unix_path, ServiceSpec};
 use sim_core::model::spec::{Mount, MountKind};
 
 /// Folders of a container for sockets, caches and temporary files.

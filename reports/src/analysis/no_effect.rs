@@ -1,9 +1,9 @@
 //! Faults and repairs that changed nothing, and so are no reason for anything.
 
 use sim_core::Recording;
-use sim_core::internal::{Event, Events, Faults};
+use sim_core::model::{Event, Fact, FactId, FactRecord, HostId, Subject};
+use sim_core::record::events::{Events, Faults};
 use sim_core::kernel::{SortedMap, SortedSet};
-use sim_core::model::{Fact, FactId, FactRecord, HostId, Subject};
 
 /// For each fault, the hosts that it left as they were.
 pub(crate) struct Unaffected<'a> {

@@ -1,8 +1,8 @@
 //! The obstacles that the record has for a service at the end of the run.
 use sim_core::Recording;
-use sim_core::internal::SortIndirect;
-use sim_core::internal::obstacles::{Gap, GapEnd, Obstacle, TaskFailure, UpdateOutcome};
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SortIndirect, SimDuration};
+use sim_core::metrics::obstacles::{Gap, GapEnd, TaskFailure, UpdateOutcome};
+use sim_core::model::obstacle::Obstacle;
 use sim_core::model::{ServiceId, TaskId};
 
 /// What replicas of a service, or its update, wait for at the end of the run.

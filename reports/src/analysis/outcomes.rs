@@ -1,6 +1,6 @@
 //! What has become of the work of the services that do not serve.
-use sim_core::internal::{Replica, SortIndirect, replica};
-use sim_core::kernel::{SimDuration, SimTime, SortedMap};
+use sim_core::record::restart_loops::{Replica, replica};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap};
 use sim_core::model::{Fact, RestartCondition, ServiceMode, TaskId, TaskState};
 
 use crate::Run;

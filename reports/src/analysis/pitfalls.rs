@@ -1,10 +1,10 @@
 //! Commands and settings that have done something other than they seem to, although nothing has failed.
 use sim_core::Recording;
-use sim_core::internal::{FaultKind, Faults};
+use sim_core::model::{FaultKind, Availability, Fact, FactId, NodeId, NodeState, ServiceMode, ServiceSpec, TaskState};
+use sim_core::record::events::Faults;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::command::{DockerCommand, ServiceCommand, StackCommand};
 use sim_core::model::image::ImageReference;
-use sim_core::model::{Availability, Fact, FactId, NodeId, NodeState, ServiceMode, ServiceSpec, TaskState};
 
 use crate::Run;
 use crate::analysis::anomalies::has_data;

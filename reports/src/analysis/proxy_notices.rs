@@ -1,8 +1,8 @@
 //! What proxies complain about, and whether they still do at the end of a run.
 use std::sync::Arc;
 
-use sim_core::internal::has_proxy_notice;
-use sim_core::internal::traefik::TraefikLabels;
+use sim_core::cluster::view::has_proxy_notice;
+use sim_core::proxy::traefik::labels::TraefikLabels;
 use sim_core::model::{ProxyProblem, ServiceId};
 
 use crate::Run;

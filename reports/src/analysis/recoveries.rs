@@ -2,8 +2,8 @@
 use std::cmp::Reverse;
 
 use sim_core::Recording;
-use sim_core::internal::SortIndirect;
-use sim_core::internal::obstacles::Recovery;
+use sim_core::kernel::SortIndirect;
+use sim_core::metrics::obstacles::Recovery;
 
 use crate::analysis::setbacks::is_notable;
 

@@ -1,5 +1,5 @@
 //! What the search for repairs has found out about a setback.
-use sim_core::internal::obstacles::ObstacleKind;
+use sim_core::model::obstacle::ObstacleKind;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::FactId;
 

@@ -6,14 +6,13 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 use sim_core::Recording;
-pub(crate) use sim_core::internal::requests::{Dropped, Ending, RequestReason, RequestReasonKind};
-use sim_core::internal::requests::{LocatedReason, RequestGroup, SPAN_GAP, SentSpan, request_reasons};
-use sim_core::internal::{Event, Events, SortIndirect};
-use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
-use sim_core::model::{
-    Fact, FactId, HostId, NetworkId, ObjectId, ProxyFact, ProxyProblem, RequestsFailed, ServiceId,
-    ServiceSpec, TaskId, TrafficId,
-};
+use sim_core::model::request_reason::LocatedReason;
+use sim_core::traffic::reasons::{RequestGroup, SPAN_GAP, SentSpan};
+use sim_core::record::measures::request_reasons;
+use sim_core::model::{Event, Fact, FactId, HostId, NetworkId, ObjectId, ProxyFact, ProxyProblem, RequestsFailed, ServiceId, ServiceSpec, TaskId, TrafficId};
+use sim_core::record::events::Events;
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+pub(crate) use sim_core::model::request_reason::{Dropped, Ending, RequestReason, RequestReasonKind};
 
 use crate::Run;
 use crate::analysis::anomalies::names::has_name;

@@ -3,7 +3,8 @@
 //! Only a service without users can be meant to end. In doubt a service serves, so that its missing tasks count as harm.
 use std::ops::Range;
 
-use sim_core::internal::obstacles::{Gap, GapEnd, Obstacle, ObstacleKind, TaskFailure, Trigger};
+use sim_core::metrics::obstacles::{Gap, GapEnd, TaskFailure, Trigger};
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::Exit;
 use sim_core::model::spec::{ContainerSpec, HealthConfig};

@@ -3,8 +3,10 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::internal::measure::{LatencyHistogram, Ratio, ReplicaCounts, ServiceHistory, ServiceImpact};
-use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::traffic::LatencyHistogram;
+use sim_core::kernel::{Ratio, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::metrics::history::{ReplicaCounts, ServiceHistory};
+use sim_core::metrics::impact::ServiceImpact;
 use sim_core::metrics::{Label, keys};
 use sim_core::model::{ObjectId, ServiceId};
 

@@ -5,13 +5,12 @@ mod exceptions;
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::internal::obstacles::{
-    Breakdown, Gap, GapEnd, Interval, Obstacle, ObstacleKind, ObstacleTime, PlacementFilter, Recovery,
-    TaskFailure, Trigger, UpdateOutcome, UpdateReaction, UpdateRecord,
-};
-use sim_core::internal::{Conditions, Event, Events, FaultKind, Faults};
+use sim_core::metrics::obstacles::{Breakdown, Gap, GapEnd, Interval, ObstacleTime, Recovery, TaskFailure, Trigger, UpdateOutcome, UpdateReaction, UpdateRecord};
+use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter};
+use sim_core::metrics::conditions::Conditions;
+use sim_core::model::{Event, FaultKind, FactId, HostId, NodeState, ServiceId, TaskId};
+use sim_core::record::events::{Events, Faults};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{FactId, HostId, NodeState, ServiceId, TaskId};
 
 pub use self::exceptions::has_exited_cleanly;
 use crate::analysis::absences::{AbsenceReason, HostAbsence, absences, listed_managers};

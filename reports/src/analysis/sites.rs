@@ -1,6 +1,6 @@
 //! The sites of a stack: what its users ask for, and which services and data each site needs.
-pub(crate) mod availability;
-pub(crate) mod fixes;
+pub mod availability;
+pub mod fixes;
 
 use sim_core::View;
 use sim_core::kernel::SortedSet;

@@ -1,5 +1,5 @@
 //! Selects the facts that belong to the history of a subject.
-use sim_core::internal::Faults;
+use sim_core::record::events::Faults;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, FactRecord, HostId, NodeId, Place, Subject};
 

@@ -1,7 +1,7 @@
 //! What the run has cost the users of a service or of a traffic source so far.
 use sim_core::Recording;
-use sim_core::internal::SortIndirect;
-use sim_core::internal::measure::{RequestOutcomes, ServiceImpact, SlowPeriod};
+use sim_core::kernel::SortIndirect;
+use sim_core::metrics::impact::{RequestOutcomes, ServiceImpact, SlowPeriod};
 use sim_core::model::{Subject, TrafficId};
 
 /// The impact on a subject that can have one.

@@ -1,9 +1,10 @@
 //! The facts with which tasks have ended by themselves.
 use sim_core::Recording;
-use sim_core::internal::{FaultKind, Faults, RestartLoop};
+use sim_core::model::{FaultKind, Fact, FactRecord, ServiceId, TaskId, TaskState};
+use sim_core::record::events::Faults;
+use sim_core::record::restart_loops::RestartLoop;
 use sim_core::kernel::SimDuration;
 use sim_core::model::task::NonZeroExit;
-use sim_core::model::{Fact, FactRecord, ServiceId, TaskId, TaskState};
 
 /// The facts with which tasks of a service failed or were rejected.
 pub(crate) fn task_failures(service: ServiceId, recording: &Recording) -> impl Iterator<Item = &FactRecord> {

@@ -1,6 +1,6 @@
 //! Tells apart the tasks that have the same name: those of a slot, and those of a service that was created again.
 use sim_core::Recording;
-use sim_core::internal::{Replica, replica};
+use sim_core::record::restart_loops::{Replica, replica};
 use sim_core::kernel::SortedMap;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, ServiceId, TaskId};

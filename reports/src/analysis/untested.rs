@@ -77,7 +77,6 @@ impl UntestedKind {
     }
 }
 
-#[doc(hidden)]
 impl Untested {
     #[must_use]
     pub fn new(

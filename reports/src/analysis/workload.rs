@@ -1,6 +1,5 @@
 //! The summary's figures of utilization and of jobs as plain values, for sweeps.
-use sim_core::internal::measure::Ratio;
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{Ratio, SimDuration};
 
 use super::jobs::Jobs;
 use super::reservations::Reservations;

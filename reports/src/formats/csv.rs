@@ -6,7 +6,7 @@
 use std::io::{self, Write};
 
 use sim_core::Recording;
-use sim_core::internal::Faults;
+use sim_core::record::events::Faults;
 use sim_core::metrics::{Label, Measurement};
 
 use crate::wording::text::written;

@@ -2,7 +2,7 @@
 //! place that escapes for its medium. The formats know nothing of the commands.
 pub mod html;
 pub mod markdown;
-pub(crate) mod report;
+pub mod report;
 pub mod terminal;
 
 use serde_json::Value;

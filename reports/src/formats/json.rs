@@ -8,7 +8,7 @@ use std::io::{self, Write};
 use serde::ser::{Serialize, SerializeMap, Serializer};
 use serde_json::{Map, Value, json};
 use sim_core::Recording;
-use sim_core::internal::Faults;
+use sim_core::record::events::Faults;
 use sim_core::kernel::SortedMap;
 use sim_core::metrics::{Label, Measurement};
 use sim_core::model::{Fact, NodeId, PortConfig, ServiceId, Task};

@@ -1,7 +1,7 @@
 //! The record of obstacles as JSON, and its recoveries as entries of a report.
 use serde_json::{Value, json};
 use sim_core::Recording;
-use sim_core::internal::obstacles::{Breakdown, ObstacleTime, Recovery, UpdateReaction};
+use sim_core::metrics::obstacles::{Breakdown, ObstacleTime, Recovery, UpdateReaction};
 
 use crate::analysis::setbacks::stuck_at;
 use crate::formats::document::report::RecoveryEntry;

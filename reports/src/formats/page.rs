@@ -30,10 +30,10 @@ use std::ops::Range;
 
 use rustc_hash::FxHashMap;
 use serde_json::{Value, json};
-use sim_core::internal::{FaultKind, Faults};
+use sim_core::model::{FaultKind, BackendEvent, Fact, FactRecord, FailureCause, HostId, ObjectId, ServiceId, TaskId};
+use sim_core::record::events::Faults;
 use sim_core::kernel::SortedMap;
 use sim_core::model::setup::Load;
-use sim_core::model::{BackendEvent, Fact, FactRecord, FailureCause, HostId, ObjectId, ServiceId, TaskId};
 
 use self::facts::FactTable;
 use self::json::object;

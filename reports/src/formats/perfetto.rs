@@ -5,7 +5,7 @@
 
 use serde_json::{Value, json};
 use sim_core::Recording;
-use sim_core::internal::Faults;
+use sim_core::record::events::Faults;
 use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::model::{ContainerEvent, Fact, FactId, FactRecord, HostId, ObjectId, TaskId};
 

@@ -1,5 +1,6 @@
 //! The table of services, and its worst cells, which a page repeats in large type.
-use sim_core::internal::measure::{Ratio, ReplicaCounts};
+use sim_core::kernel::Ratio;
+use sim_core::metrics::history::ReplicaCounts;
 
 use crate::analysis::services::{Healing, ServiceRow};
 use crate::analysis::setbacks::LONG_STARTUP;

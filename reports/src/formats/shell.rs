@@ -56,7 +56,7 @@ pub(crate) fn transcript(run: &Run<'_>, style: ReportStyle) -> Text {
     let (mut text, mut lines, lines_max) = (Text::new(), 0, style.limit(LINES_MAX));
     let margin = " ".repeat(13);
     for exchange in exchanges(run) {
-        let prompt = sim_core::internal::prompt(
+        let prompt = sim_core::model::setup::shell::prompt(
             run.recording.census.names().host(exchange.host),
             exchange.container.as_deref(),
         );

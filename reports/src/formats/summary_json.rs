@@ -1,7 +1,6 @@
 //! The key `summary` of a run's JSON: what the run has cost each service, and its figures as a whole.
 use serde_json::{Value, json};
-use sim_core::internal::measure::Ratio;
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{Ratio, SimDuration};
 
 use crate::analysis::connections::Connections;
 use crate::analysis::jobs::{Jobs, Progress};

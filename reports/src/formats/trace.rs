@@ -22,7 +22,7 @@ pub fn trace_header(scenario: &ScenarioInfo) -> String {
 /// The line of a fact, without a line break.
 #[must_use]
 pub fn trace_line(record: &FactRecord, objects: &ObjectIndex) -> String {
-    trace_object(&sim_core::internal::as_displayed(record), objects).to_string()
+    trace_object(&sim_core::record::quotations::as_displayed(record), objects).to_string()
 }
 
 /// The line of an extended fact, without a line break.

@@ -63,7 +63,6 @@ impl fmt::Display for Untested {
     }
 }
 
-#[doc(hidden)]
 impl Untested {
     /// Its object in JSON. It lacks the file, which may have moved when the object is read again.
     #[must_use]

@@ -1,6 +1,7 @@
 //! The answer of `why` as one JSON object (schema `swarm-sim/why/1`).
 use serde_json::{Value, json};
-use sim_core::internal::measure::{Ratio, RequestOutcomes, SlowPeriod};
+use sim_core::kernel::Ratio;
+use sim_core::metrics::impact::{RequestOutcomes, SlowPeriod};
 use sim_core::model::FactRecord;
 
 use crate::analysis::subject_impact::SubjectImpact;

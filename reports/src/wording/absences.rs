@@ -1,6 +1,6 @@
 //! Why hosts take no part in their swarm, in words.
 use sim_core::Recording;
-use sim_core::internal::obstacles::StartFailure;
+use sim_core::node::StartFailure;
 use sim_core::kernel::SortedMap;
 use sim_core::model::Fact;
 

@@ -1,6 +1,6 @@
 //! Anomalies, the named exceptions of Swarm's guarantees, and the outcomes of work, in words.
 use sim_core::RestartRefusal;
-use sim_core::internal::Exception;
+use sim_core::invariants::Exception;
 use sim_core::kernel::SimDuration;
 use sim_core::model::{CommandId, Fact, RestartCondition};
 

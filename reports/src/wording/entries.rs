@@ -2,7 +2,7 @@
 mod commands;
 mod faults;
 
-use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortIndirect;
 use sim_core::model::{Fact, FactId};
 
 use crate::analysis::fault_groups::FaultIndex;

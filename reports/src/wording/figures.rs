@@ -1,6 +1,6 @@
 //! The sentences about a run as a whole: its leader, its jobs, its reservations and its kept connections.
 use sim_core::Recording;
-use sim_core::internal::decimal;
+use sim_core::kernel::decimal::decimal;
 use sim_core::model::size_text;
 
 use crate::analysis::connections::Connections;

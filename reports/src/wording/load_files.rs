@@ -1,5 +1,6 @@
 //! What was read from the load files of a scenario, in words.
-use sim_core::internal::{RATE_UNIT, decimal};
+use sim_core::model::setup::rate_curve::RATE_UNIT;
+use sim_core::kernel::decimal::decimal;
 use sim_core::kernel::SimDuration;
 
 use crate::analysis::load_files::{LoadSummary, LoadUnit};

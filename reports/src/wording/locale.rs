@@ -3,7 +3,7 @@
 //!
 //! Nothing here reads the environment: the caller chooses the language.
 mod catalog;
-pub(crate) mod strict;
+pub mod strict;
 mod value;
 
 pub use self::value::{AsValue, Value};

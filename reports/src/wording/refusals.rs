@@ -1,6 +1,6 @@
 //! Why docker has refused a command, beyond what its error says.
 use sim_core::Recording;
-use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortIndirect;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::details::{Action, DockerError, ErrorKind, ErrorReason, ObjectKind};
 use sim_core::model::{CommandId, Fact, FactId, FactRecord};

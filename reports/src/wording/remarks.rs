@@ -12,9 +12,9 @@ mod series;
 mod standalone;
 
 use sim_core::Recording;
-use sim_core::internal::{Event, EventRecord, Events, SortIndirect};
-use sim_core::kernel::SimTime;
-use sim_core::model::{DataEvent, OomScope, Subject};
+use sim_core::model::{Event, EventRecord, DataEvent, OomScope, Subject};
+use sim_core::record::events::Events;
+use sim_core::kernel::{SortIndirect, SimTime};
 
 pub use self::data::data_sentence;
 pub(crate) use self::data::data_sentence_in;

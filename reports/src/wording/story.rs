@@ -12,8 +12,8 @@ mod narrator;
 mod reachability;
 
 use sim_core::Recording;
-use sim_core::internal::{Events, SortIndirect};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::record::events::Events;
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
 use sim_core::model::FactId;
 
 use self::groups::{Abridgement, StoryGroups};

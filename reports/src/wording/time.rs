@@ -1,6 +1,6 @@
 //! Formats times for people: seconds with three decimal places, rounded down. From one day on, they have the day and the time of
 //! day, and the first day is day 0.
-use sim_core::internal::decimal;
+use sim_core::kernel::decimal::decimal;
 use sim_core::kernel::{SimDuration, SimTime};
 
 use crate::analysis::run::DAY;

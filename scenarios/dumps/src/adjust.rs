@@ -3,7 +3,7 @@
 //! Each adjustment comes with a remark. Specs that docker would refuse are left to the errors of the scenario.
 use std::collections::BTreeMap;
 
-use sim_core::internal::is_hostname;
+use sim_core::model::initial_state::is_hostname;
 use sim_core::kernel::SortedSet;
 use sim_core::model::HEARTBEAT_EPSILON;
 use sim_core::model::constraint::Constraint;

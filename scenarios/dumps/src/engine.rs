@@ -5,7 +5,7 @@ use std::time::SystemTime;
 
 use docker_api::TlsInfo;
 use serde_json::Value;
-use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortIndirect;
 
 use crate::errors::readable_error;
 use crate::objects::time;

@@ -1,7 +1,7 @@
 //! Docker's errors: their classes, and what may be printed of them. A real cluster has only their text, and this is its reader.
 //!
 //! The phrases are those of Docker Engine 17.06 to 29, SwarmKit, libnetwork, containerd and runc.
-use sim_core::internal::FailureScope;
+use sim_core::model::initial_state::FailureScope;
 
 /// Stands for a value, or a part of one, that may be secret.
 pub use masking::HIDDEN;

@@ -1,8 +1,8 @@
 //! What the tasks of a dump say about each replica at the moment of the dump. Imports and diagnoses both go by this.
 use std::time::{Duration, SystemTime};
 
-use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop, SortIndirect};
-use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::record::restart_loops::{LOOP_LENGTH_MIN, RestartLoop};
+use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::task::NonZeroExit;
 use sim_core::model::{TaskState, UpdateState};

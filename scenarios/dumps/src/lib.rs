@@ -2,20 +2,20 @@
 //!
 //! [`Dump::read`] takes any number of files, each with one JSON document or several in a row. What the simulation does not
 //! know is named in [`Dump::remarks`], never dropped in silence.
-mod adjust;
+pub mod adjust;
 mod defaults;
-mod engine;
-mod errors;
-mod history;
+pub mod engine;
+pub mod errors;
+pub mod history;
 mod ingress;
-mod objects;
-mod obstacles;
-mod pasted;
-mod read;
-mod scenario;
-mod secrets;
-mod syntax;
-mod unread;
+pub mod objects;
+pub mod obstacles;
+pub mod pasted;
+pub mod read;
+pub mod scenario;
+pub mod secrets;
+pub mod syntax;
+pub mod unread;
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -27,22 +27,6 @@ pub use self::objects::{DumpedNetwork, DumpedNode, DumpedService, DumpedTask};
 pub use self::scenario::Imported;
 pub use self::secrets::remove::Values;
 
-/// What only the other crates of swarm-sim use. Nothing here is promised to programs.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::adjust::adjustments;
-    pub use crate::engine::LocalEngine;
-    pub use crate::errors::{ErrorClass, readable_error};
-    pub use crate::history::{Condition, ReplicaHistory, ServiceHistory, TaskRecord, histories, is_away};
-    pub use crate::objects::{VXLAN_OPTION, node_names, time, unused_name};
-    pub use crate::obstacles::obstacle_of_state;
-    pub use crate::pasted::{Pasted, is_docker_output};
-    pub use crate::read::{MARK, read_with_engine};
-    pub use crate::scenario::{cpus, with_node_reference};
-    pub use crate::secrets::*;
-    pub use crate::syntax::separate_json;
-    pub use crate::unread::{Part, Unread, note_unread};
-}
 
 /// What a dump says about a cluster.
 #[derive(Clone, Debug, Default, PartialEq)]

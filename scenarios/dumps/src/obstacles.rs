@@ -5,7 +5,7 @@
 use std::time::Duration;
 
 use sim_core::RestartRefusal;
-use sim_core::internal::obstacles::ObstacleKind;
+use sim_core::model::obstacle::ObstacleKind;
 use sim_core::kernel::SimDuration;
 use sim_core::model::TaskState;
 

@@ -7,8 +7,8 @@ use std::collections::BTreeSet;
 use std::time::{Duration, SystemTime};
 
 use docker_api::ManagerStatus;
-use scenarios_core::internal::any_size;
-use sim_core::internal::SortIndirect;
+use scenarios::parse::any_size;
+use sim_core::kernel::SortIndirect;
 use sim_core::model::TaskState;
 
 use self::sources::{Source, pieces};
@@ -54,7 +54,7 @@ pub fn is_docker_output(contents: &[u8]) -> bool {
     let is_read = || Pasted::read(text.as_bytes()).is_some();
     !lines(&text).any(is_ours)
         && is_read()
-        && scenarios_core::keys(contents)
+        && scenarios::keys(contents)
             .is_none_or(|keys| !keys.iter().any(|key| key == "services" || key == "cluster"))
 }
 

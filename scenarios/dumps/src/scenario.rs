@@ -3,9 +3,9 @@ mod services;
 
 use std::collections::BTreeMap;
 
-use scenarios_core::cluster::secs;
-use scenarios_core::edit::yaml;
-use scenarios_core::{Cluster, Scenario, ScenarioOptions};
+use scenarios::cluster::secs;
+use scenarios::edit::yaml;
+use scenarios::{Cluster, Scenario, ScenarioOptions};
 use serde_json::{Map, Value, json};
 use sim_core::Keep;
 use sim_core::kernel::SortedSet;

@@ -22,7 +22,7 @@ pub use self::wrapped::is_wrapped_line;
 
 pub use crate::errors::HIDDEN;
 
-pub use scenarios_core::profile::DIGEST_START;
+pub use scenarios::profile::DIGEST_START;
 
 /// A value that may be secret. It can be compared, but neither displayed nor serialized. Each of its methods but
 /// [`expose`](Secret::expose) returns only what may be printed of one kind of value.

@@ -1,5 +1,5 @@
 //! Splits the file of a dump into JSON documents, and explains what else got into it.
-use scenarios_core::internal::any_size;
+use scenarios::parse::any_size;
 use serde_json::Value;
 
 use super::{DumpError, DumpFile};

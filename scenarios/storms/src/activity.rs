@@ -1,6 +1,6 @@
 //! What has really happened in a storm: one without tasks or faults passes whatever the simulator does.
-use scenarios_core::runner::RunObserver;
-use sim_core::internal::Faults;
+use scenarios::runner::RunObserver;
+use sim_core::record::events::Faults;
 use sim_core::kernel::SortedSet;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{ContainerEvent, Fact, FactId, FactRecord};

@@ -1,6 +1,5 @@
 //! Draws the plan of a storm from a seed.
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SimDuration, SimTime, Stream};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, Stream};
 
 use super::plan::StormPlan;
 use super::{application, fault_generator, programs, scheduling};

@@ -5,10 +5,9 @@
 //! healthy again: one leader, every node that kept its disk is Ready, every service runs as desired, and commands work.
 //! A storm that fails is shrunk by delta debugging to the few steps that make it fail. Its result is a
 //! normal scenario file, which the caller writes.
-mod activity;
+pub mod activity;
 mod application;
-mod around;
-mod compat;
+pub mod around;
 mod draw;
 mod excuse;
 mod fault_generator;
@@ -27,28 +26,21 @@ use std::collections::BTreeSet;
 use std::fmt;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use scenarios_core::internal::ScenarioRun;
-use scenarios_core::runner::{Judgement, RunOptions, RunOutcome, Verdict};
-use scenarios_core::{Scenario, ScenarioOptions};
-use sim_core::internal::Coverage;
+use scenarios::runner::progress::ScenarioRun;
+use scenarios::runner::{Judgement, RunOptions, RunOutcome, Verdict};
+use scenarios::{Scenario, ScenarioOptions};
+use sim_core::invariants::Coverage;
 use sim_core::kernel::SimTime;
 use sim_core::model::Sabotage;
 use sim_core::{Simulation, Violation};
 
 use self::activity::Activity;
-pub use self::compat::*;
 pub use self::excuse::Excuse;
 use self::plan::Expected;
 pub use self::plan::{CONVERGENCE_BOUND, StormPlan};
 use self::storm_observer::{StormObserver, no_node_accepts_tasks};
 pub use self::waiver::Waiver;
 
-/// The search around a scenario of the user. Only the crates of this workspace use it, and it may change in any release.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::activity::Activity;
-    pub use crate::around::*;
-}
 
 /// A problem found by a storm.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,8 +1,8 @@
 //! Observes what can keep a storm from recovering in time, as in the real system.
 
-use scenarios_core::runner::RunObserver;
+use scenarios::runner::RunObserver;
 use sim_core::View;
-use sim_core::internal::SetOperations;
+use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Availability, Fact, FactRecord, HostId, Loss, NodeId, NodeState, SessionEvent};
@@ -119,9 +119,9 @@ impl RunObserver for StormObserver {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use scenarios_core::internal::ScenarioRun;
-    use scenarios_core::runner::RunOptions;
-    use scenarios_core::{Scenario, ScenarioOptions};
+    use scenarios::runner::progress::ScenarioRun;
+    use scenarios::runner::RunOptions;
+    use scenarios::{Scenario, ScenarioOptions};
 
     /// The engine of the only worker is down for this time; the manager accepts no tasks.
     fn storm_of(away: &str) -> (StormObserver, MisreportedNodes, bool) {

@@ -1,7 +1,6 @@
 //! Adds outages of whole zones to a storm. They have their own random stream, so its other steps stay as they are.
-use scenarios_core::{Scenario, ScenarioOptions, zones};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SimDuration, SimTime, Stream};
+use scenarios::{Scenario, ScenarioOptions, zones};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, Stream};
 
 use super::around::{FaultKind, PlannedStep, StepKind, Target};
 use super::fault_generator::FaultGenerator;

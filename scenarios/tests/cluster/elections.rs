@@ -111,11 +111,11 @@ fn a_returning_manager_deposes_the_leader_when_it_did_on_real_engines() {
     let rows = |table: &'static str| table.lines().skip(1).map(|row| row.split('\t').collect::<Vec<_>>());
     let number = |cell: &str| cell.parse::<f64>().expect("it is a number");
     let mut measured = Vec::new();
-    for row in rows(include_str!("../../../conformance/data/rig-measurements/manager-partitions.tsv")) {
+    for row in rows(include_str!("../../../tests/conformance/data/rig-measurements/manager-partitions.tsv")) {
         let host = if row[0] == "leader" { "manager-1" } else { "manager-3" };
         measured.extend((!row[4].is_empty()).then(|| (host, number(row[1]), number(row[4]))));
     }
-    for row in rows(include_str!("../../../conformance/data/rig-measurements/healed-follower.tsv")) {
+    for row in rows(include_str!("../../../tests/conformance/data/rig-measurements/healed-follower.tsv")) {
         measured.extend(
             (row[0] == "drop").then(|| ("manager-3", number(row[1]), number(row[1]) + number(row[2]))),
         );
@@ -133,7 +133,7 @@ fn a_returning_manager_deposes_the_leader_when_it_did_on_real_engines() {
 
 #[test]
 fn a_manager_that_boots_after_a_power_loss_is_back_about_when_it_was_on_real_engines() {
-    let table = include_str!("../../../conformance/data/rig-measurements/power-losses.tsv");
+    let table = include_str!("../../../tests/conformance/data/rig-measurements/power-losses.tsv");
     for row in table.lines().skip(1).map(|row| row.split('\t').collect::<Vec<_>>()) {
         // Two real losses of a leader ended 27 s apart.
         let (host, slack) = if row[0] == "leader" { ("manager-1", 40.0) } else { ("manager-3", 13.0) };

@@ -1,5 +1,5 @@
 //! Makes the edits of a fix as a user would: it knows only their texts and lines, and refuses a line that does not fit.
-use reports::internal::{Edit, EditKind, FixStep};
+use reports::analysis::fix::{Edit, EditKind, FixStep};
 use scenarios::units::duration;
 
 use super::tree::{Content, Node};

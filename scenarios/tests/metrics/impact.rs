@@ -1,7 +1,7 @@
 //! Downtime, availability and slow periods, in cases whose answer is known.
 use expect_test::expect;
-use sim_core::internal::measure::{Ratio, ServiceImpact};
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{Ratio, SimTime};
+use sim_core::metrics::impact::ServiceImpact;
 use sim_core::model::TrafficId;
 
 use super::series::run_with_series;

@@ -2,12 +2,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use scenarios::runner::RunOutcome;
-use sim_core::internal::{FaultKind, Faults};
+use sim_core::model::{FaultKind, ContainerEvent, Fact, FactRecord, HostId, NodeState, ServiceId, ServiceMode, Subject, TaskState};
+use sim_core::record::events::Faults;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::{Label, METRICS, Measurement, keys};
-use sim_core::model::{
-    ContainerEvent, Fact, FactRecord, HostId, NodeState, ServiceId, ServiceMode, Subject, TaskState,
-};
 
 use super::trace::{TaskAt, Trace, event};
 

@@ -2,14 +2,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::internal::{AppliedFault, Conditions, FaultKind, Faults};
+use sim_core::model::{AppliedFault, FaultKind, Availability, ContainerEvent, ExtendedFact, Fact, FactRecord, Fault, HostId, NeedFact, NodeId, NodeState, ServiceId, ServiceMode, ServiceSpec, Subject, TaskId, TaskState};
+use sim_core::metrics::conditions::Conditions;
+use sim_core::record::events::Faults;
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::Setup;
 use sim_core::model::spec::RestartCondition;
-use sim_core::model::{
-    Availability, ContainerEvent, ExtendedFact, Fact, FactRecord, Fault, HostId, NeedFact, NodeId, NodeState,
-    ServiceId, ServiceMode, ServiceSpec, Subject, TaskId, TaskState,
-};
 use sim_core::record::Existence;
 
 pub struct Trace<'a> {

@@ -1,8 +1,8 @@
 //! What a trial can do to a cluster, and how a scenario file says the same.
-use scenarios_core::Cluster;
-use scenarios_core::cluster::{Availability, CommandFailure, SimTime};
-use scenarios_core::edit::yaml::inline;
-use scenarios_core::shell::quote;
+use scenarios::Cluster;
+use scenarios::cluster::{Availability, CommandFailure, SimTime};
+use scenarios::edit::yaml::inline;
+use scenarios::shell::quote;
 use serde_json::{Value, json};
 use sim_core::model::{Fault, HostId};
 

@@ -1,11 +1,11 @@
 //! What the managers and the programs of a cluster still have ahead of them.
 use std::cell::OnceCell;
 
-use scenarios_core::Cluster;
+use scenarios::Cluster;
 use sim_core::Store;
-use sim_core::internal::measure::Readiness;
-use sim_core::internal::{RestartLoop, SortIndirect};
-use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
+use sim_core::metrics::Readiness;
+use sim_core::record::restart_loops::RestartLoop;
+use sim_core::kernel::{SortIndirect, SimDuration, SortedMap, SortedSet};
 use sim_core::model::{NodeState, Service, ServiceId, ServiceMode, TaskId, TaskState, UpdateState};
 
 use crate::specs::restart_delay;

@@ -2,9 +2,9 @@
 use std::ops::Range;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use scenarios_core::Cluster;
-use scenarios_core::cluster::{Requests, millis, secs};
-use sim_core::internal::InitialState;
+use scenarios::Cluster;
+use scenarios::cluster::{Requests, millis, secs};
+use sim_core::model::initial_state::InitialState;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::{Setup, TaskState};
 use sim_core::record::Keep;

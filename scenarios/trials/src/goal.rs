@@ -1,6 +1,6 @@
 //! What a trial waits for.
-use scenarios_core::Cluster;
-use scenarios_core::cluster::secs;
+use scenarios::Cluster;
+use scenarios::cluster::secs;
 use sim_core::kernel::SimDuration;
 use sim_core::model::Service;
 

@@ -1,11 +1,11 @@
 //! What a period of a run has cost each service. Downtime is that of the engine's [`ServiceImpact`].
 //!
-//! [`ServiceImpact`]: sim_core::internal::measure::ServiceImpact
+//! [`ServiceImpact`]: sim_core::metrics::impact::ServiceImpact
 use std::ops::Range;
 
 use sim_core::DataNote;
-use sim_core::internal::measure::ReplicaCounts;
-use sim_core::internal::obstacles::{Breakdown, ObstacleTime};
+use sim_core::metrics::history::ReplicaCounts;
+use sim_core::metrics::obstacles::{Breakdown, ObstacleTime};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::record::Recording;
 

@@ -14,17 +14,14 @@ mod specs;
 mod trial;
 mod wait;
 
-/// What only the other crates of swarm-sim use. Nothing here is promised to programs.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::action::Action;
-    pub use crate::activity::{is_under_way, serving_replicas};
-    pub use crate::base::{Base, start_cluster, through_nodes};
-    pub use crate::goal::{DELAY_MAX, Goal, STABLE_PERIOD, Unsettled};
-    pub use crate::impact::{Impact, Recovery, impacts, remaining_obstacles, whole_seconds};
-    pub use crate::patience::{BAD_NODES_MAX, LONG_PATIENCE, PATIENCE};
-    pub use crate::progress::Progress;
-    pub use crate::specs::{profiles, restart_delay, restart_policy, stop_grace_period, time_to_fail_check};
-    pub use crate::trial::{Trial, Users};
-    pub use crate::wait::{FINAL_WINDOW, Settled, bring_up};
-}
+
+    pub use self::action::Action;
+    pub use self::activity::{is_under_way, serving_replicas};
+    pub use self::base::{Base, start_cluster, through_nodes};
+    pub use self::goal::{DELAY_MAX, Goal, STABLE_PERIOD, Unsettled};
+    pub use self::impact::{Impact, Recovery, impacts, remaining_obstacles, whole_seconds};
+    pub use self::patience::{BAD_NODES_MAX, LONG_PATIENCE, PATIENCE};
+    pub use self::progress::Progress;
+    pub use self::specs::{profiles, restart_delay, restart_policy, stop_grace_period, time_to_fail_check};
+    pub use self::trial::{Trial, Users};
+    pub use self::wait::{FINAL_WINDOW, Settled, bring_up};

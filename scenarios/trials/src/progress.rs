@@ -1,7 +1,7 @@
 //! How far a service is on its way to the tasks that its spec asks for.
 use std::sync::Arc;
 
-use scenarios_core::Cluster;
+use scenarios::Cluster;
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::{Service, ServiceId, ServiceMode, Task, TaskState, UpdateState};
 use sim_core::{SlotWaits, Store, UpdatePhase};

@@ -1,6 +1,6 @@
 //! A fork of a cluster, what has been done to it, and what that has cost.
-use scenarios_core::Cluster;
-use scenarios_core::cluster::{CommandFailure, NodeState, NotReached, Requests, secs};
+use scenarios::Cluster;
+use scenarios::cluster::{CommandFailure, NodeState, NotReached, Requests, secs};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{ServiceId, TaskId, TrafficId};
 use sim_core::record::Recording;

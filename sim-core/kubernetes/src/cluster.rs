@@ -64,7 +64,6 @@ pub fn run(setup: &Setup, seed: u64, until: SimTime) -> Outcome {
 }
 
 /// Like [`run`]. `reached` gets the time whenever another second has begun.
-#[doc(hidden)]
 #[must_use]
 pub fn run_with_progress(
     setup: &Setup,

@@ -6,7 +6,7 @@
 //! Controllers never call each other. Each writes to the [`Store`], which stands for the API server and etcd. Every write is
 //! a [`Fact`], and `watches` says whom it wakes.
 mod agenda;
-mod cluster;
+pub mod cluster;
 pub mod controllers;
 pub mod fact;
 mod hosts;
@@ -26,11 +26,6 @@ pub use fact::{Fact, FactRecord};
 pub use setup::Setup;
 pub use store::{NodeId, PodId, SetId, Store, WorkloadId};
 
-/// For the other crates of the project. It is not promised to stay.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::cluster::run_with_progress;
-}
 
 /// The version whose rules are simulated.
 pub const VERSION: &str = "1.34";

@@ -10,15 +10,12 @@ mod parser;
 mod state;
 mod syntax;
 
-/// For the crates of this workspace. Not promised.
-#[doc(hidden)]
-pub mod internal {
-    pub use crate::host::{Host, MISUSE, Outcome, PathKind, Problem, Round, Stop, Work};
-    pub use crate::interpreter::arithmetic::apply;
-    pub use crate::interpreter::builtins::{BUILTINS, UTILITIES};
-    pub use crate::interpreter::{call, captured, evaluate, in_subshell, print, run, with_environment};
-    pub use crate::parser::outline::{Call, file_name, is_shell, outline, outline_of_check, script_at};
-    pub use crate::parser::{DEPTH_MAX, LENGTH_MAX, SplitError, SyntaxError, first_lines, parse, split};
-    pub use crate::state::{Dialect, Execution, Scope, Stream};
-    pub use crate::syntax::{Script, assignment};
-}
+
+    pub use self::host::{Host, MISUSE, Outcome, PathKind, Problem, Round, Stop, Work};
+    pub use self::interpreter::arithmetic::apply;
+    pub use self::interpreter::builtins::{BUILTINS, UTILITIES};
+    pub use self::interpreter::{call, captured, evaluate, in_subshell, print, run, with_environment};
+    pub use self::parser::outline::{Call, file_name, is_shell, outline, outline_of_check, script_at};
+    pub use self::parser::{DEPTH_MAX, LENGTH_MAX, SplitError, SyntaxError, first_lines, parse, split};
+    pub use self::state::{Dialect, Execution, Scope, Stream};
+    pub use self::syntax::{Script, assignment};

@@ -30,7 +30,6 @@ use proptest::prelude::*;
 pub use self::agents::{PREPARE, START};
 pub use self::life::{AFTERLIFE, Life, recovery_bound};
 pub use self::plan::{ImageKind, LifePlan, PlannedChange, PlannedEvent, PlannedService, lives};
-pub use crate::compat::lives::*;
 use crate::kernel::SimDuration;
 use crate::model::{
     Availability, Service, ServiceId, ServiceMode, Slot, Task, TaskState, UpdateOrder, UpdateState,

@@ -1,5 +1,5 @@
 //! What is known of the small programs and the images that tutorials run.
-use shell::internal::{Call, file_name, is_shell, outline, script_at};
+use shell::{Call, file_name, is_shell, outline, script_at};
 
 use super::{exposed_ports, full_command};
 use crate::model::program::check::CheckVerdict;

@@ -5,7 +5,7 @@
 //! machine code. Entries are stored in vectors of up to [`CHUNK_MAX`], so a change moves few of them, however large
 //! the map is.
 mod chunks;
-pub(crate) mod set;
+pub mod set;
 
 use std::borrow::Borrow;
 use std::cmp::Ordering;

@@ -8,7 +8,7 @@ mod classic;
 mod debounce;
 mod decision;
 mod explain;
-pub(crate) mod failures;
+pub mod failures;
 mod filters;
 mod group;
 mod needs;

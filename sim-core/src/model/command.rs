@@ -5,7 +5,7 @@
 //! what a waiting client prints are kept; flags that the simulator does not support are rejected by the parser.
 mod apply;
 mod change;
-pub(crate) mod created;
+pub mod created;
 mod extended;
 mod file;
 mod format;

@@ -30,7 +30,6 @@ pub struct CommandDetails {
 }
 
 /// A limit of the simulated output of a program.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum LogRemark {
     /// Only so many lines of each container are shown.
@@ -230,7 +229,6 @@ pub enum ErrorReason {
 }
 
 /// What a request has run into.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Precondition {
     /// An object of this kind has the name already.

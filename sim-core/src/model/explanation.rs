@@ -7,7 +7,6 @@ pub use self::policy::{NodeVerdict, PolicyExplanation, PolicyOutcome};
 pub use self::rank::{Rank, RankKey};
 use super::journal::Journal;
 use super::{NodeId, Slot, Task, TaskId};
-pub use crate::compat::explanation::*;
 use crate::kernel::SimTime;
 
 /// A request to explain the decisions about some tasks.

@@ -2,7 +2,7 @@
 //!
 //! The command is interpreted when a client asks for logs, from the start of the container on. Only its `end` has an effect
 //! on the run. The same shell runs the command of a health `check`.
-pub(crate) mod check;
+pub mod check;
 pub(crate) mod end;
 mod ping;
 mod shell;

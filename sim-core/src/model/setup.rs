@@ -2,7 +2,7 @@
 //!
 //! All names are resolved, all units are integers, and everything has been checked. Only the seed is not part of it.
 //! Where a scenario leaves something out, the defaults of this module apply (decisions: default numbers).
-pub(crate) mod by_image;
+pub mod by_image;
 mod data;
 mod existing;
 mod extensions;
@@ -16,14 +16,12 @@ mod needs;
 mod networking;
 pub(crate) mod own_images;
 mod proxy;
-pub(crate) mod rate_curve;
+pub mod rate_curve;
 mod registry;
-pub(crate) mod shell;
+pub mod shell;
 mod timeline;
 mod traffic;
 mod user_data;
-
-pub use crate::compat::user_data::*;
 pub(crate) use by_image::by_image;
 pub use data::{DataBehaviour, DataVersion, Reads, SecondWriter, runs_program};
 pub use existing::{ExistingObjects, ExistingService, ExistingTask};
@@ -35,7 +33,9 @@ pub use initial::{HeartbeatPhase, Initial, InitialService};
 pub use memory::MemoryUse;
 pub use needs::{Need, Needs, StartNeed};
 pub use networking::SwarmNetworking;
-pub(crate) use own_images::{HostImage, OwnImages, tagged};
+pub(crate) use own_images::OwnImages;
+pub use own_images::tagged;
+pub use own_images::HostImage;
 pub use proxy::{FixedRoute, ProxyKind, ProxySetup, RequestUrl};
 pub(crate) use registry::{PullRefusal, Registries, RegistryAnswer};
 pub use shell::{Exchange, Printed, ScriptSource, SentRequest, ShellSession};

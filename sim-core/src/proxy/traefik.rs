@@ -3,11 +3,11 @@
 //! Routers, middlewares and Traefik's own services have names that all services of the swarm share. So a poll first
 //! collects the `definitions` of all services, and then links them into routes.
 mod definitions;
-pub(crate) mod keys;
-pub(crate) mod labels;
+pub mod keys;
+pub mod labels;
 mod options;
 mod start;
-pub(crate) mod version;
+pub mod version;
 
 use self::definitions::{Definitions, Merged};
 use self::keys::Section;

@@ -1,6 +1,6 @@
 //! The options that turn a stack or a dump into a year of random host failures.
 use clap::Args;
-use plans::internal::FailureRates;
+use plans::audit::year::FailureRates;
 use scenarios::units;
 use sim_core::kernel::{Ppm, SimDuration};
 

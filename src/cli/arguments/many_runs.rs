@@ -10,7 +10,7 @@ use super::ValuesArgument;
 use sim_core::kernel::SimTime;
 use sim_core::kernel::random::seed_range;
 use sweeps::Varied;
-use sweeps::internal::Replicas;
+use sweeps::serving::Replicas;
 
 use super::time;
 use super::{FailureArguments, Format, StackArguments, TiesArgument, job_count, limited_seeds, whole_number};

@@ -3,8 +3,8 @@
 use plans::Level;
 use plans::audit::{Audit, AuditOptions, AuditTarget, AuditedStack, Risk};
 use rayon::iter::{IntoParallelRefIterator, ParallelIterator};
-use scenarios::dump::internal::LocalEngine;
-use scenarios::dump::{Dump, DumpFile};
+use dumps::engine::LocalEngine;
+use dumps::{Dump, DumpFile};
 use scenarios::limits::{self, Budget};
 use sim_core::kernel::SortedMap;
 use stacks::{Client, StackFile};
@@ -75,7 +75,7 @@ pub(crate) fn run(arguments: &AuditArguments) -> Result<ExitStatus, CliError> {
         AuditFormat::Markdown => output::print_plain(&audit.to_markdown())?,
         AuditFormat::Json => output::print_plain(&format!("{:#}\n", audit.to_json()))?,
         AuditFormat::Html => {
-            crate::secrets::allow(viewer::internal::PAGE);
+            crate::secrets::allow(viewer::PAGE);
             output::print_plain(&audit.to_html(&runs))?;
         }
     }

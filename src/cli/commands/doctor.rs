@@ -1,7 +1,9 @@
 //! `swarm-sim doctor`: what is wrong with a cluster now, and what repairs it.
-use plans::internal::Checkup;
-use scenarios::dump::internal::{LocalEngine, Pasted, separate_json};
-use scenarios::dump::{Dump, DumpFile};
+use plans::doctor::Checkup;
+use dumps::engine::LocalEngine;
+use dumps::pasted::Pasted;
+use dumps::syntax::separate_json;
+use dumps::{Dump, DumpFile};
 
 use super::{dump, import, open};
 use crate::arguments::{DoctorArguments, DoctorFormat};

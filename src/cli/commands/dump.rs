@@ -10,11 +10,12 @@ mod reader;
 
 use std::path::Path;
 
-use plans::dump::{Digests, is_concealed};
-use plans::internal::{Checkup, conceal_with_engine};
-use scenarios::dump::Dump;
-use scenarios::dump::internal::{LocalEngine, Part};
-use scenarios::internal::Meter;
+use plans::dump::{Digests, is_concealed, conceal_with_engine};
+use plans::doctor::Checkup;
+use dumps::Dump;
+use dumps::engine::LocalEngine;
+use dumps::unread::Part;
+use scenarios::budget::Meter;
 use scenarios::limits;
 
 use self::client::Docker;

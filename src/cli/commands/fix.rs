@@ -46,7 +46,7 @@ impl Fix {
     pub(crate) fn find(stacks: &[(Question<'_>, PlanOptions)]) -> Result<Self, CliError> {
         let bar = progress::growing_bar("runs with advice");
         let fix_stack = |(question, options): &(Question<'_>, PlanOptions)| {
-            progress::metered(&bar, |meter| plans::internal::metered_fix(question, options, meter))
+            progress::metered(&bar, |meter| plans::plan::metered_fix(question, options, meter))
         };
         let fixed_stacks: Vec<FixedFiles> = guarded(&bar, || stacks.iter().map(fix_stack).collect())?;
         let mut fix = Fix::default();

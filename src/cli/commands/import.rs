@@ -1,7 +1,7 @@
 //! `swarm-sim import`: turns dumps of a real cluster into a scenario.
 use std::io::IsTerminal;
 
-use scenarios::dump::{Dump, DumpFile};
+use dumps::{Dump, DumpFile};
 use scenarios::limits::{self, Budget};
 use sim_core::model::setup::Ties;
 
@@ -35,7 +35,7 @@ pub(crate) fn read_dump(files: &[String]) -> Result<Dump, CliError> {
 
 /// Prints a remark for each value of a dump that its simulated copy cannot have.
 pub(super) fn print_adjustments(dump: &Dump) {
-    scenarios::dump::internal::adjustments(dump).iter().for_each(|remark| output::print_remark(remark));
+    dumps::adjust::adjustments(dump).iter().for_each(|remark| output::print_remark(remark));
 }
 
 pub(super) fn read_files(files: &[String]) -> Result<Vec<DumpFile>, CliError> {

@@ -8,12 +8,12 @@ mod prose;
 use std::path::Path;
 
 use indicatif::ProgressBar;
-use levels::internal::{LEVELS, Level};
+use levels::{LEVELS, Level};
 use rayon::prelude::*;
 use reports::locale::Locale;
 use reports::{Text, Tone, say};
-use scenarios::missions::course::{self, CHAPTERS, Entry};
-use scenarios::missions::{Mission, is_mission};
+use missions::course::{self, CHAPTERS, Entry};
+use missions::{Mission, is_mission};
 use scenarios::{limits, suggest, text_of};
 
 use self::class::Subject;

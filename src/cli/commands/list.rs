@@ -1,8 +1,8 @@
 //! `swarm-sim list`: the scenarios of the library, by topic.
-use reports::internal::wrapped;
+use reports::wording::text::wrapped;
 use reports::{Text, Tone};
 use scenarios::library::{self, TOPICS, Topic};
-use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortIndirect;
 
 use crate::arguments::ListArguments;
 use crate::failure::CliError;

@@ -1,7 +1,7 @@
 //! `swarm-sim new`: prints a scenario to begin with, or writes the example files.
 mod examples;
 
-use reports::internal::{Untested, UntestedKind};
+use reports::analysis::untested::{Untested, UntestedKind};
 use reports::on_one_line;
 use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::{Scenario, ScenarioOptions, library};

@@ -166,7 +166,7 @@ fn router(served: Arc<Served>, port: u16) -> Router {
     Router::new()
         .route("/progress", get(copies).put(keep))
         .route("/", get(page))
-        .route("/sandbox.html", get((sandbox, viewer::internal::SANDBOX)))
+        .route("/sandbox.html", get((sandbox, viewer::SANDBOX)))
         .route("/ask", post(|State(served), question| ask(served, true, question)))
         .route("/ask-without-files", post(|State(served), question| ask(served, false, question)))
         // Texts are escaped in JSON.

@@ -10,12 +10,9 @@ use std::path::Path;
 use std::time::SystemTime;
 
 use indicatif::ProgressBar;
-use plans::internal::ScenarioFile;
-use plans::{
-    Acceptance, Inputs, Level, Neighbour, PlanError, PlanOptions, PlanReport, PlanSet, Question, Target,
-    Verdict,
-};
-use scenarios::dump::Dump;
+use plans::findings::ScenarioFile;
+use plans::{Acceptance, Inputs, Level, Neighbour, PlanError, PlanOptions, PlanReport, PlanSet, Question, Target, Verdict};
+use dumps::Dump;
 use stacks::{Client, StackFile};
 
 use self::older::Older;
@@ -63,13 +60,13 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     let mut options = PlanOptions::default();
     options.inputs = Inputs::tolerant();
     options.ties = arguments.ties.rule().unwrap_or(options.ties);
-    options.inputs.cluster = Some(plans::internal::ClusterFlags {
+    options.inputs.cluster = Some(plans::inputs::stated::ClusterFlags {
         resolve_image: arguments.resolve_image,
         ..arguments.stacks.nodes.flags()
     });
     if dump.is_some() {
         options.inputs.stored_dump_key =
-            super::dump::key::stored()?.map(scenarios::dump::internal::Secret::new);
+            super::dump::key::stored()?.map(dumps::secrets::Secret::new);
     }
     options.writes_scenarios = arguments.scenarios.is_some();
     options.omits_details = arguments.format == PlanFormat::Text && !arguments.details;
@@ -124,7 +121,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
         let question = Question { files, ..question };
         let bar = progress::growing_bar("runs of the deployment");
         let mut report = guarded(&bar, || {
-            progress::metered(&bar, |meter| plans::internal::metered_plan(&question, &options, meter))
+            progress::metered(&bar, |meter| plans::plan::metered_plan(&question, &options, meter))
         })?;
         report.fails_from = failing_level(arguments.fail_on);
         report.offers_fix =

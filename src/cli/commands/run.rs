@@ -9,21 +9,21 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use plans::internal::Year;
-use reports::internal::{
-    AnswerInput, ReportStyle, RunAnswer, RunJson, SiteFixes, VerdictNotes, report_beginning, report_end,
-};
+use plans::audit::year::Year;
+use reports::analysis::answer::{AnswerInput, RunAnswer};
+use reports::wording::text::ReportStyle;
+use reports::formats::json::RunJson;
+use reports::analysis::sites::fixes::SiteFixes;
+use reports::analysis::verdict_notes::VerdictNotes;
+use reports::formats::report::{report_beginning, report_end};
 use reports::locale::Locale;
-use reports::{
-    PageView, PlacementExplanation, RaftHistory, RaftView, Remedy, Run, ScenarioInfo, extended_trace_line,
-    perfetto_json, phrases, say, trace_header, trace_line,
-};
+use reports::{PageView, PlacementExplanation, RaftHistory, RaftView, Remedy, Run, ScenarioInfo, extended_trace_line, perfetto_json, phrases, say, trace_header, trace_line};
 use scenarios::kubernetes::{self, Comparison};
 use scenarios::reporting::{answer_input, finished_run};
 use scenarios::runner::{self, RunObserver, RunOptions, RunOutcome, StateHashes};
 use scenarios::ties::{Scope, TieCheck, TieEffects};
 use scenarios::{NoSuchTask, Scenario, ScenarioOptions, library};
-use sim_core::internal::measure::SeriesOptions;
+use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{ExtendedRecord, FactRecord};
@@ -82,7 +82,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     let shows_all = check || arguments.report.is_some() || arguments.perfetto.is_some();
 
     // Hashing each second would take far longer than a long run itself.
-    let hash_every_second = check && !reports::internal::is_long_run(&scenario.setup);
+    let hash_every_second = check && !reports::analysis::run::is_long_run(&scenario.setup);
     let options = RunOptions { keep: Keep::Facts, check, hash_every_second, explain };
     let mut outcome =
         simulate(&scenario, &source.label, || match shows_all || arguments.lang != Locale::ENGLISH {

@@ -67,7 +67,7 @@ impl<'a> Session<'a> {
         let options = ScenarioOptions { seed: arguments.seed, ..ScenarioOptions::default() };
         let mut lab = Lab::new(&text, label, &options, &client)?;
         let setup = lab.cluster().simulation().view().setup();
-        if !scenarios::internal::takes_scripts(setup) {
+        if !scenarios::fault_plan::takes_scripts(setup) {
             let problem =
                 format!("the shell cannot run in {label}, which has `failures`, `leader` or fast-forward");
             return Err(CliError::refused(

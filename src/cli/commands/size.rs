@@ -8,7 +8,8 @@ use scenarios::{ScenarioOptions, known_images};
 use sim_core::model::command::StackCommand;
 use sim_core::model::setup::{Stimulus, Ties};
 use sim_core::model::{DockerCommand, PublishMode, ServiceMode, ServiceSpec, Setup};
-use sweeps::internal::{Attempt, Witnesses};
+use sweeps::size::attempt::Attempt;
+use sweeps::witness::Witnesses;
 
 use super::capacity;
 use crate::arguments::{ClusterArguments, Format, SizeArguments};

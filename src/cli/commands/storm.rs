@@ -10,8 +10,8 @@ use std::path::{Path, PathBuf};
 use indicatif::ProgressBar;
 use rayon::iter::{ParallelBridge, ParallelIterator};
 use reports::{Text, Tone, counted};
-use scenarios::storm::{self, StormFailure as FailedStorm, StormPlan};
-use sim_core::internal::SortIndirect;
+use storms::{self, StormFailure as FailedStorm, StormPlan};
+use sim_core::kernel::SortIndirect;
 use sim_core::model::Sabotage;
 use sweeps::{Row, storm_remarks};
 
@@ -58,10 +58,10 @@ pub(super) fn publish(
         output::print(&describe(row, &command(row.seed)))?;
     }
     output::print(&summary(rows.len() as u64, failed.len() as u64))?;
-    output::print_plain(&sweeps::internal::storm_activity(rows))?;
+    output::print_plain(&sweeps::storm_activity::storm_activity(rows))?;
     output::print_plain(&storm_remarks(rows))?;
-    output::print_plain(&sweeps::internal::storm_coverage(rows))?;
-    if is_strict && sweeps::internal::storms_left_untested(rows) {
+    output::print_plain(&sweeps::storms::storm_coverage(rows))?;
+    if is_strict && sweeps::storms::storms_left_untested(rows) {
         output::print_plain("Something was not tested, which fails with --strict.\n")?;
         return Ok(ExitStatus::Failed);
     }

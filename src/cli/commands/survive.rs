@@ -5,7 +5,7 @@ use std::path::Path;
 use reports::document::Block;
 use scenarios::{ScenarioOptions, edit, limits};
 use sim_core::model::setup::Ties;
-use sweeps::internal::SurvivalOptions;
+use sweeps::survive::SurvivalOptions;
 use sweeps::{Survival, Unit};
 
 use super::capacity;

@@ -4,7 +4,10 @@ use std::sync::Arc;
 
 use indicatif::ProgressBar;
 use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
-use reports::internal::{ControllerDefect, UNTESTED_MAX, VerdictNotes, unexpected_sentence, untested_lines};
+use reports::analysis::controllers::ControllerDefect;
+use reports::formats::untested::{UNTESTED_MAX, untested_lines};
+use reports::analysis::verdict_notes::VerdictNotes;
+use reports::wording::lasting::unexpected_sentence;
 use reports::locale::Locale;
 use reports::{Text, Tone, counted};
 use scenarios::runner::{self, RunOptions};

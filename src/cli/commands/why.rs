@@ -1,9 +1,12 @@
 //! `swarm-sim why`: explains the state of a task, node, service, command or traffic source, or of a pod.
-use plans::internal::Diagnosis;
-use reports::internal::{IncidentReport, RunAnswer, is_long_run, why_with};
+use plans::doctor::Diagnosis;
+use reports::formats::long_run::IncidentReport;
+use reports::analysis::answer::RunAnswer;
+use reports::analysis::run::is_long_run;
+use reports::wording::why::why_with;
 use reports::locale::Locale;
 use reports::{PlacementExplanation, Run, Text, Tone, UnknownSubject, on_one_line, task_name};
-use scenarios::internal::Fork;
+use scenarios::runner::without::Fork;
 use scenarios::kubernetes::{self, Comparison};
 use scenarios::reporting::{answer_input, finished_run};
 use scenarios::runner::{self, RunOptions};
@@ -142,7 +145,7 @@ fn incident(arguments: &WhyArguments, scenario: &Scenario, label: &str) -> Resul
 
 fn check_time(at: SimTime, until: SimTime) -> Result<(), CliError> {
     if at > until {
-        let [at, until] = [at, until].map(reports::internal::time_as_written);
+        let [at, until] = [at, until].map(reports::wording::time::time_as_written);
         let problem = format!("{at} is after the end of the run at {until}");
         return Err(CliError::refused(problem, "use --until to extend the run"));
     }

@@ -7,8 +7,10 @@ use std::sync::{Arc, OnceLock};
 use std::time::{Duration, Instant};
 
 use daemon::ControllerApi;
-use reports::internal::{ControllerDefect, time_as_written};
-use scenarios::internal::{DeclaredController, EngineApi, Process, Program, Resume, Yield};
+use reports::analysis::controllers::ControllerDefect;
+use reports::wording::time::time_as_written;
+use scenarios::controllers::DeclaredController;
+use scenarios::cluster::processes::seam::{EngineApi, Process, Program, Resume, Yield};
 use scenarios::limits::{self, Limit};
 use sim_core::kernel::SimTime;
 use sim_core::model::{HostId, Setup};

@@ -4,7 +4,7 @@ use std::io::{self, Seek, Write};
 use std::path::PathBuf;
 
 use scenarios::limits;
-use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortIndirect;
 
 use super::lock::wait_for_lock;
 use super::paths::canonical;

@@ -2,7 +2,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use stacks::internal::simplified_path;
+use stacks::paths::simplified_path;
 
 /// The name of standard input as a scenario, and of standard output as a file.
 pub(crate) const STANDARD: &str = "-";

@@ -6,8 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 
 use scenarios::limits::{self, Limit};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedSet;
+use sim_core::kernel::{SortIndirect, SortedSet};
 use stacks::{Client, FileError};
 
 use super::paths::{STANDARD, is_same_file, label};

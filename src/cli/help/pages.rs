@@ -298,6 +298,6 @@ const CONFORM: Page = page(
     "conform",
     &[(
         "Replay the recorded decisions of the scheduler",
-        "swarm-sim conform scheduler conformance/data/scheduler",
+        "swarm-sim conform scheduler tests/conformance/data/scheduler",
     )],
 );

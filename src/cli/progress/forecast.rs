@@ -1,7 +1,8 @@
 //! Says early that a run will take long, and why.
 use std::time::{Duration, Instant};
 
-use reports::internal::{hindrance_sentences, rounded_span};
+use reports::wording::pace::hindrance_sentences;
+use reports::wording::time::rounded_span;
 use reports::locale::Locale;
 use sim_core::Simulation;
 use sim_core::kernel::{SimDuration, SimTime};

@@ -1,8 +1,7 @@
 //! The secrets that are known by their values, and the search for them in a text.
 use aho_corasick::{AhoCorasick, AhoCorasickKind};
 use masking::HIDDEN;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
 
 /// Of a longer secret, only the start is searched for, and then all up to the next space or quote is masked.
 const NEEDLE_BYTES_MAX: usize = 48;

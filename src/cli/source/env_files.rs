@@ -2,7 +2,8 @@
 use std::collections::BTreeMap;
 
 use stacks::StackFile;
-use stacks::internal::{Dotenv, InvalidLine, UnsetVariable, environment_variables};
+use stacks::dotenv::{Dotenv, InvalidLine, UnsetVariable};
+use stacks::client::environment_variables;
 
 use crate::failure::CliError;
 

@@ -2,8 +2,10 @@
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use scenarios::dump::internal::{LocalEngine, is_docker_output, read_with_engine};
-use scenarios::dump::{Dump, DumpError, DumpFile, Imported, Values};
+use dumps::engine::LocalEngine;
+use dumps::pasted::is_docker_output;
+use dumps::read::read_with_engine;
+use dumps::{Dump, DumpError, DumpFile, Imported, Values};
 use scenarios::limits::{self, Budget};
 use scenarios::{Scenario, ScenarioOptions, is_stack_file, keys, library};
 use stacks::StackFile;
@@ -229,7 +231,7 @@ pub(crate) fn import(files: &[DumpFile], with_values: bool) -> Result<Imported, 
     let keeps = with_values || files.iter().all(|file| plans::dump::is_concealed(&file.contents));
     let dump = parse_dump(files)?;
     let mut imported = dump.to_scenario(if keeps { Values::Keep } else { Values::Remove });
-    match plans::internal::sites_of_dump(&dump) {
+    match plans::audit::year::sites_of_dump(&dump) {
         // The timeline stays last, where people extend it.
         Ok(sites) => imported
             .text

@@ -4,7 +4,7 @@ use std::path::Path;
 use scenarios::ScenarioError;
 use scenarios::known_images::ImagesFile;
 use scenarios::limits::{self, Budget};
-use sim_core::internal::image_key;
+use sim_core::model::setup::by_image::image_key;
 use sim_core::model::setup::image_name;
 use stacks::{Client, StackFile};
 
@@ -100,7 +100,7 @@ impl<'a> Loader<'a> {
             nodes: self.arguments.nodes,
         };
         if stack.name.is_none() {
-            stack.name = plans::internal::stated_name(&stack.files, &stack.client());
+            stack.name = plans::inputs::outline::stated_name(&stack.files, &stack.client());
             stack.is_guessed &= stack.name.is_none();
         }
         stack.warn_of_misspelt_images(self.has_earlier_release);
@@ -135,7 +135,7 @@ impl LoadedStack {
 
     fn warn_of_misspelt_images(&self, has_earlier_release: bool) {
         let Some(file) = &self.images else { return };
-        let used = plans::internal::service_images(&self.files, &self.client());
+        let used = plans::inputs::outline::service_images(&self.files, &self.client());
         for entry in file.untested(&used) {
             let is_other_tag =
                 used.iter().any(|image| image_name(&image_key(image)) == image_name(&entry.subject));

@@ -1,7 +1,7 @@
 //! The stacks that a command line names, each with its files.
 use std::path::Path;
 
-use plans::internal::is_stack_name;
+use plans::inputs::stated::is_stack_name;
 use plans::stack_name;
 
 use super::LoadedStack;

@@ -2,7 +2,8 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use plans::internal::{Deployment, FailureRates, FirstOptions, SavedVariables};
+use plans::scenario::{Deployment, FirstOptions, SavedVariables};
+use plans::audit::year::FailureRates;
 use plans::{FirstScenario, PlanError, relative};
 use stacks::Client;
 
@@ -78,7 +79,7 @@ pub(super) fn first_deployment(
             allows_unknown: true,
             adds_proxies: options.adds_proxies,
         };
-        let work = || plans::internal::first_deployment(&stack.files, client, deployment, options);
+        let work = || plans::scenario::first_deployment(&stack.files, client, deployment, options);
         progress::counting("trying the deployment", progress::Unit::Services, work).map_err(refusal)
     };
     let mut scenario = generate(&client)?;

@@ -2,8 +2,8 @@
 use std::sync::Arc;
 
 use plans::audit::{AuditOptions, AuditTarget, AuditedStack};
-use plans::internal::{FailureRates, Year};
-use scenarios::dump::Dump;
+use plans::audit::year::{FailureRates, Year};
+use dumps::Dump;
 
 use super::{LoadedStack, ScenarioSource, StackOptions, refusal};
 use crate::failure::{CliError, catch_bug};

@@ -6,8 +6,8 @@ use proptest::sample::select;
 use proptest::test_runner::RngSeed;
 use scenarios::Cluster;
 use scenarios::cluster::{millis, secs};
-use scenarios::dump::internal::{Condition, histories};
-use scenarios::dump::{Dump, Values};
+use dumps::history::{Condition, histories};
+use dumps::{Dump, Values};
 use sim_core::model::UpdateState;
 
 use super::{dump, started};

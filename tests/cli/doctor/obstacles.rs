@@ -1,8 +1,9 @@
 //! From a dump alone, `doctor` names the obstacles that the engine has recorded.
-use plans::internal::Checkup;
+use plans::doctor::Checkup;
 use scenarios::Cluster;
 use scenarios::cluster::secs;
-use sim_core::internal::obstacles::{GapEnd, ObstacleKind, UpdateOutcome};
+use sim_core::metrics::obstacles::{GapEnd, UpdateOutcome};
+use sim_core::model::obstacle::ObstacleKind;
 
 use super::{checkup, started};
 

@@ -1,6 +1,6 @@
 //! `doctor` prints no cause that the spec rules out.
-use plans::internal::Checkup;
-use scenarios::internal::Meter;
+use plans::doctor::Checkup;
+use scenarios::budget::Meter;
 use serde_json::{Value, json};
 
 use super::read;

@@ -130,7 +130,7 @@ fn tasks_and_failures_are_those_of_the_trace() {
 #[test]
 fn the_manual_names_every_column() {
     let manual = include_str!("../../../docs/reference/formats.md");
-    for table in reports::internal::data_tables() {
+    for table in reports::formats::data_tables::data_tables() {
         for column in table.csv_header().split(',') {
             assert!(manual.contains(&format!("`{column}`")), "{}: {column}", table.name());
         }

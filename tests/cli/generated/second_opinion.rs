@@ -336,7 +336,7 @@ impl Seen<'_> {
 
     fn of_data(&self) -> Option<String> {
         let notes =
-            scenarios::advice::internal::data_notes(self.recording.volumes().notes(), &self.recording.census);
+            advice::data_notes::data_notes(self.recording.volumes().notes(), &self.recording.census);
         let notes =
             notes.filter(|(name, note)| *name == self.name && note.time >= SimTime::from_secs(DEPLOYED));
         let events: Vec<&DataEvent> = notes.map(|(_, note)| &note.fact.event).collect();

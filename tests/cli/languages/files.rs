@@ -175,10 +175,10 @@ fn the_code_gives_each_message_its_values() {
     let (english, mut wrong, mut calls) = (keys(Locale::ENGLISH), Vec::new(), 0);
     for path in [
         "reports/src",
-        "scenarios/core/src",
-        "scenarios/advice/src",
-        "scenarios/levels/src",
-        "scenarios/missions/src",
+        "scenarios/src",
+        "tools/advice/src",
+        "tools/levels/src",
+        "tools/missions/src",
         "src/cli",
         "tools/viewer/src",
     ]

@@ -3,8 +3,8 @@
 
 use std::fs;
 
-use levels::internal::LEVELS;
-use scenarios::missions::course;
+use levels::LEVELS;
+use missions::course;
 
 use super::{learn, reads};
 use crate::common::folder;

@@ -4,9 +4,7 @@ use std::sync::Arc;
 
 use expect_test::expect;
 use scenarios::runner::{self, NoRunObserver, RunOptions};
-use scenarios::storm::internal::{
-    Base, Bounds, Case, Changes, CrashPoints, Forks, Outcome, Properties, Report, search, untested,
-};
+use storms::around::{Base, Bounds, Case, Changes, CrashPoints, Forks, Outcome, Properties, Report, search, untested};
 use scenarios::{Scenario, ScenarioOptions, library};
 use serde_json::Value;
 use swarm_sim::cases::{ClusterCases, FaultKind};

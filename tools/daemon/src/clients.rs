@@ -6,7 +6,7 @@ mod wording;
 
 use std::collections::VecDeque;
 
-use reports::internal::RequestSummary;
+use reports::analysis::controllers::RequestSummary;
 use scenarios::Cluster;
 use scenarios::cluster::CommandFailure;
 use serde_json::Value;

@@ -2,9 +2,8 @@
 mod convergence;
 
 use scenarios::cluster::{Cluster, CommandOutput, SimDuration, SimTime};
-use scenarios::internal::{
-    ApiRequest, ApiResponse, EngineAccess, EngineApi, Progress, RequestKind, Transfer,
-};
+use scenarios::cluster::processes::seam::{ApiRequest, ApiResponse, EngineApi, Progress, RequestKind, Transfer};
+use scenarios::cluster::processes::EngineAccess;
 use scenarios::lab;
 use serde_json::{Value, json};
 use sim_core::model::{CommandId, HostId};

@@ -1,7 +1,7 @@
 //! The parameter `filters` of list requests.
 use regex_lite::Regex;
 use serde_json::{Map, Value};
-pub(crate) use sim_core::internal::has_label;
+pub(crate) use sim_core::client::container::has_label;
 
 use crate::http::{Request, Response};
 

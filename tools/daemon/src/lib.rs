@@ -29,7 +29,6 @@ mod stubs;
 #[cfg(test)]
 mod tests;
 
-#[doc(hidden)]
 pub use {
     clients::Caller,
     control::{CONTROL_HELP, CONTROL_WORDS, ControlAnswer},

@@ -1,11 +1,13 @@
 //! The measurements of a session as JSON: metrics, impact, time series, and the recent traffic that an autoscaler reads.
 //!
 //! Reading them changes nothing, and lets no time pass.
-use reports::internal::{impact_rows_json, traffic_json, write_tables_json};
+use reports::formats::data_tables::{impact_rows_json, write_tables_json};
+use reports::formats::traffic::traffic_json;
 use scenarios::cluster::{Cluster, SimDuration};
 use scenarios::units;
 use serde_json::{Value, json};
-use sim_core::internal::measure::{RECENT_MAX, Ratio};
+use sim_core::traffic::RECENT_MAX;
+use sim_core::kernel::Ratio;
 use sim_core::model::{ObjectId, TrafficId};
 
 use crate::http::{Request, Response};

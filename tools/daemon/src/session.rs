@@ -20,7 +20,7 @@ use reports::locale::Locale;
 use reports::{Run, ScenarioInfo, page_json_in};
 use scenarios::cluster::{Cluster, CommandFailure, CommandOutput, QueryError, SimDuration, SimTime};
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, lab};
-use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortIndirect;
 use sim_core::model::command::{SwarmCommand, UnlockKey};
 use sim_core::model::setup::ShellSession;
 use sim_core::model::{CommandId, DockerCommand, Fault, HostId};

@@ -36,14 +36,15 @@ mod together;
 mod trial;
 mod warnings;
 mod wording;
-pub(crate) mod year;
+pub mod year;
 
-use scenarios::dump::Dump;
-use scenarios::dump::internal::LocalEngine;
-use scenarios::internal::Meter;
+use dumps::Dump;
+use dumps::engine::LocalEngine;
+use scenarios::budget::Meter;
 use scenarios::known_images::ImagesFile;
 use scenarios::sites::SiteList;
-use sim_core::internal::obstacles::{Breakdown, ObstacleKind};
+use sim_core::metrics::obstacles::Breakdown;
+use sim_core::model::obstacle::ObstacleKind;
 use sim_core::kernel::{SimDuration, SortedSet};
 use stacks::{Client, Location, StackFile};
 
@@ -106,7 +107,7 @@ pub struct AuditOptions {
     pub engine: LocalEngine,
     /// If set, these flags and the files replace the numbers of nodes.
     #[doc(hidden)]
-    pub cluster: Option<crate::internal::ClusterFlags>,
+    pub cluster: Option<crate::inputs::stated::ClusterFlags>,
 }
 
 impl Default for AuditOptions {
@@ -365,7 +366,6 @@ pub fn audit(
 }
 
 /// Like [`audit`], with a total of the trials.
-#[doc(hidden)]
 pub fn metered_audit(
     target: AuditTarget<'_>,
     options: &AuditOptions,

@@ -19,11 +19,14 @@ mod whole_errors;
 use std::cmp::Reverse;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use scenarios::dump::Dump;
-use scenarios::dump::internal::{LocalEngine, MaskedError, Pasted, node_names};
-use scenarios::internal::Meter;
-use sim_core::internal::SortIndirect;
-use sim_core::internal::obstacles::ObstacleKind;
+use dumps::Dump;
+use dumps::engine::LocalEngine;
+use dumps::secrets::MaskedError;
+use dumps::pasted::Pasted;
+use dumps::objects::node_names;
+use scenarios::budget::Meter;
+use sim_core::kernel::SortIndirect;
+use sim_core::model::obstacle::ObstacleKind;
 use sim_core::model::command::STACK_LABEL;
 
 use self::case::Case;

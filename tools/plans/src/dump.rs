@@ -7,8 +7,10 @@ mod recognize;
 mod unchanged;
 
 use scenarios::api::convert;
-use scenarios::dump::Dump;
-use scenarios::dump::internal::{self, Addresses, LocalEngine, MARK};
+use dumps::Dump;
+use dumps::secrets::Addresses;
+use dumps::engine::LocalEngine;
+use dumps::read::MARK;
 use scenarios::sites::calls;
 use serde_json::{Value, json};
 use sim_core::kernel::SortedMap;
@@ -27,7 +29,6 @@ pub fn conceal(dump: Dump, digests: &Digests) -> String {
 }
 
 /// Like [`conceal`], and adds what the engine knows by itself, such as its state, its managers and its peers.
-#[doc(hidden)]
 #[must_use]
 pub fn conceal_with_engine(dump: Dump, engine: &LocalEngine, digests: &Digests) -> String {
     let dump = with_digests(dump, digests);
@@ -57,7 +58,7 @@ pub fn conceal_with_engine(dump: Dump, engine: &LocalEngine, digests: &Digests) 
     if !engine.registry.is_empty() {
         info["RegistryAnswers"] = json!(engine.registry);
     }
-    internal::note_unread(&mut info, &engine.unread);
+    dumps::unread::note_unread(&mut info, &engine.unread);
     let networks = dump.networks.iter().map(|network| {
         let mut object = json!(network);
         object["Driver"] = network.driver.as_str().into();
@@ -106,7 +107,7 @@ pub(crate) fn with_digests(mut dump: Dump, digests: &Digests) -> Dump {
             .or_default()
             .extend(["tcp://", &call.host, &port, ","]);
     }
-    internal::conceal(&mut dump, &|name, value| digests.of(name, value), &addresses);
+    dumps::secrets::conceal(&mut dump, &|name, value| digests.of(name, value), &addresses);
     dump
 }
 

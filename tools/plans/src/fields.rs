@@ -2,14 +2,11 @@
 //!
 //! [`Secret::setting`] decides which values a plan may contain. All others can hold passwords: of them, only the name is printed, and
 //! that they were added, changed or removed.
-use scenarios::dump::internal::{DIGEST_START, HIDDEN, Secret, is_wrapped_line, readable_name};
-use sim_core::internal::{SetOperations, SortIndirect};
-use sim_core::kernel::{SortedMap, SortedSet};
+use dumps::secrets::{DIGEST_START, HIDDEN, Secret, is_wrapped_line, readable_name};
+use sim_core::kernel::sorted::set::SetOperations;
+use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
 use sim_core::model::spec::{DEFAULT_MONITOR, HealthConfig, Labels, MountKind};
-use sim_core::model::{
-    FileKind, GenericResource, NetworkId, PublishMode, Resources, RestartCondition, RestartPolicy,
-    ServiceMode, ServiceSpec, TaskSpec, TransportProtocol, UpdateConfig,
-};
+use sim_core::model::{FileKind, GenericResource, NetworkId, PublishMode, Resources, RestartCondition, RestartPolicy, ServiceMode, ServiceSpec, TaskSpec, TransportProtocol, UpdateConfig};
 
 use crate::specs::{restart_policy, stop_grace_period};
 use crate::words::{cpus, memory, plain, stack_duration};

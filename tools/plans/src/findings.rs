@@ -26,9 +26,8 @@ pub use reports::document::Level;
 use std::cmp::Reverse;
 use std::ops::{Deref, DerefMut};
 
-use reports::internal::Withheld;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SimDuration, SortedSet};
+use reports::analysis::profile::Withheld;
+use sim_core::kernel::{SortIndirect, SimDuration, SortedSet};
 use stacks::{Location, Stack};
 
 use self::accept::Accepted;

@@ -1,13 +1,14 @@
-//! Applies the rules of [`scenarios::advice`] to one service. Plans and audits get their settings here, so they advise the same
+//! Applies the rules of [`advice`] to one service. Plans and audits get their settings here, so they advise the same
 //! values, and withhold them for the same risks to data.
 use std::cell::RefCell;
 
 use reports::locale::Locale;
-use scenarios::advice::internal::{Evidence, repairs_for};
-use scenarios::advice::{Change, Draft, Rule, Setting};
+use advice::evidence::Evidence;
+use advice::repairs::repairs_for;
+use advice::{Change, Draft, Rule, Setting};
 use scenarios::known_images;
 use scenarios::profile::Profiles;
-use sim_core::internal::obstacles::Obstacle;
+use sim_core::model::obstacle::Obstacle;
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{ClientWait, ResolveImage, ServiceCreate, StackDeploy};
 use sim_core::model::{ServiceSpec, Setup};

@@ -9,7 +9,7 @@ pub(crate) mod labels;
 pub(crate) mod local;
 pub(crate) mod nearby;
 mod neighbours;
-pub(crate) mod outline;
+pub mod outline;
 mod own_data;
 mod prepared;
 mod question;
@@ -22,14 +22,14 @@ pub(crate) mod shared_folders;
 pub(crate) mod shown;
 pub(crate) mod sites;
 mod source;
-pub(crate) mod stated;
+pub mod stated;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-pub use docker_commands::internal::unknown::{History, relative};
+pub use docker_commands::unknown::{History, relative};
 use scenarios::deploy_of_objects;
-use scenarios::dump::Dump;
+use dumps::Dump;
 use sim_core::model::command::StackDeploy;
 use stacks::api::ConfigSpec;
 use stacks::{DetailedError, ErrorDetail, Objects, Stack};
@@ -79,7 +79,7 @@ pub struct Inputs {
     pub cluster: Option<stated::ClusterFlags>,
     /// The user's own key for dumps, which is tried after that of the environment.
     #[doc(hidden)]
-    pub stored_dump_key: Option<scenarios::dump::internal::Secret>,
+    pub stored_dump_key: Option<dumps::secrets::Secret>,
     /// Why managers refuse the old files, once a run has shown that.
     pub(crate) old_refusal: Option<String>,
 }

@@ -12,9 +12,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use scenarios::health_checks;
-use scenarios::internal::{Meter, Share};
+use scenarios::budget::{Meter, Share};
 use scenarios::known_images::{self, ImagesFile};
-use sim_core::internal::{has_image_key, image_key};
+use sim_core::model::setup::by_image::{has_image_key, image_key};
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::HostId;
 use sim_core::model::setup::{OnStop, Ties, image_name};

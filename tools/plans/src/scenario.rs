@@ -5,16 +5,15 @@ mod variables;
 
 use std::fmt::Write;
 
-use scenarios::dump::Dump;
+use dumps::Dump;
 use scenarios::edit::yaml::{self, inline, scalar};
-use scenarios::internal::Meter;
+use scenarios::budget::Meter;
 use scenarios::known_images::ImagesFile;
 use scenarios::sites::Source;
 use serde_json::{Map, Value, json};
-use sim_core::internal::find_by_image;
-use sim_core::internal::local::tagged;
+use sim_core::model::setup::by_image::find_by_image;
+use sim_core::model::setup::{tagged, HostSetup, SwarmPart};
 use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
-use sim_core::model::setup::{HostSetup, SwarmPart};
 use sim_core::model::spec::ServiceMode;
 use sim_core::model::{GenericResource, Labels, Setup};
 use stacks::{Client, StackFile};

@@ -1,12 +1,12 @@
 //! Questions about the spec of a service.
 pub(crate) use scenarios::profile::runs_once;
-use sim_core::internal::CheckVerdict;
+pub(crate) use trials::{restart_delay, restart_policy, stop_grace_period};
+use sim_core::model::program::check::CheckVerdict;
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::constraint::{Constraint, Operator};
 use sim_core::model::spec::HealthConfig;
 use sim_core::model::{HostId, RestartCondition, ServiceMode, ServiceSpec, Setup, UpdateOrder};
-pub(crate) use trials::internal::{restart_delay, restart_policy, stop_grace_period};
 
 /// The services that a cluster has from the start.
 pub(crate) fn existing(setup: &Setup) -> impl Iterator<Item = &ServiceCreate> + Clone {

@@ -21,12 +21,12 @@ use std::sync::Arc;
 
 use scenarios::Cluster;
 use scenarios::cluster::secs;
-use sim_core::internal::image_key;
+use sim_core::model::setup::by_image::image_key;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::{Fact, HostId, ServiceId, Setup};
 use sim_core::record::Recording;
-use trials::internal::{Goal, STABLE_PERIOD, Settled, Unsettled, remaining_obstacles};
+use trials::{Goal, STABLE_PERIOD, Settled, Unsettled, remaining_obstacles};
 
 use self::deployed::{FinishedRun, Snapshot};
 pub(crate) use self::deploying_node::DeployingNodeTrial;
@@ -212,7 +212,7 @@ fn converge(
     let services = cluster.store().into_iter().flat_map(|store| store.services());
     let of_stack = services.filter(|service| belongs(&service.spec.annotations.labels, &deploy.stack));
     let watched: Vec<ServiceId> = of_stack.map(|service| service.id).collect();
-    let mut trial = trials::internal::Trial::new(cluster).watching(watched);
+    let mut trial = trials::Trial::new(cluster).watching(watched);
     if let Some(node) = crash {
         trial.crash(vec![node.clone()]);
     }

@@ -2,18 +2,20 @@
 use std::time::Duration;
 
 use reports::counted;
-pub(crate) use reports::internal::key_in_stack as key;
-use reports::internal::{breakdown_text, obstacle_label};
+use reports::wording::obstacles::{breakdown_text, obstacle_label};
 use reports::locale::Locale;
-pub(crate) use reports::on_one_line as plain;
-pub(crate) use reports::phrases::joined;
-pub use reports::phrases::shortened;
-pub use scenarios::dump::internal::cpus;
-use scenarios::dump::internal::{HIDDEN, readable_error};
-use sim_core::internal::obstacles::{Breakdown, Obstacle};
+use dumps::secrets::HIDDEN;
+use dumps::errors::readable_error;
+use sim_core::metrics::obstacles::Breakdown;
+use sim_core::model::obstacle::Obstacle;
 use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::spec::Labels;
+pub(crate) use reports::analysis::sites::key_in_stack as key;
+pub(crate) use reports::on_one_line as plain;
+pub(crate) use reports::phrases::joined;
+pub use reports::phrases::shortened;
+pub use dumps::scenario::cpus;
 
 /// The most names of a list.
 pub(crate) const NAMES_MAX: usize = 5;
@@ -82,7 +84,7 @@ pub fn memory(bytes: i64) -> String {
 
 /// The name of a variable as it may be printed. A malformed one can have its value in it.
 pub(crate) fn variable_name(name: &str) -> String {
-    plain(&scenarios::dump::internal::readable_name(name))
+    plain(&dumps::secrets::readable_name(name))
 }
 
 /// `w1, w2 and w3`, with a number instead of names that would make it long.

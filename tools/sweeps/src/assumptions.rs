@@ -1,10 +1,9 @@
 //! The assumptions behind the cluster that was generated for a stack.
 
-use reports::internal::rounded_span;
+use reports::wording::time::rounded_span;
 use reports::phrases::{joined, list};
 use scenarios::{Scenario, health_checks, known_images};
-use sim_core::kernel::SimTime;
-use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 
 use crate::cells::combination_name;
 use crate::format::printable;

@@ -3,8 +3,7 @@
 use reports::document::{Block, terminal};
 use reports::phrases::joined;
 use reports::{Tone, counted, plural};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedSet;
+use sim_core::kernel::{SortIndirect, SortedSet};
 
 use crate::data_harm;
 use crate::estimates;

@@ -2,12 +2,14 @@
 use std::borrow::Cow;
 use std::ops::Range;
 
-use reports::internal::{Leadership, SiteList, SiteMeter, SiteObstacle};
+use reports::analysis::leadership::Leadership;
+use reports::analysis::sites::SiteList;
+use reports::analysis::sites::availability::{SiteMeter, SiteObstacle};
 use scenarios::Scenario;
-use scenarios::internal::{RareFailures, WeightedPeriod};
+use scenarios::rare_failures::{RareFailures, WeightedPeriod};
 use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
 use sim_core::Recording;
-use sim_core::internal::measure::ServiceImpact;
+use sim_core::metrics::impact::ServiceImpact;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 
 use crate::metrics::{

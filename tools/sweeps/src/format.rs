@@ -1,7 +1,6 @@
 //! Formats the values of metrics, percentages, and text that users have written.
-use reports::internal::rounded_span;
-use sim_core::internal::measure::Ratio;
-use sim_core::kernel::SimDuration;
+use reports::wording::time::rounded_span;
+use sim_core::kernel::{Ratio, SimDuration};
 
 /// The spaces between the columns of a table.
 pub(crate) const COLUMN_GAP: usize = 3;

@@ -4,10 +4,9 @@ mod nines;
 mod tests;
 
 use reports::document::{Block, Language};
-use reports::internal::rounded_span;
+use reports::wording::time::rounded_span;
 use reports::phrases::joined;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SortIndirect, SimDuration};
 
 use crate::estimates::{OUTLASTS_REPAIR, OVERLAP_SECONDS, OVERLAP_SHARE};
 use crate::format::{percent, printable};

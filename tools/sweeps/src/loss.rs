@@ -6,9 +6,9 @@ use reports::counted;
 use reports::document::{Block, terminal};
 use scenarios::Scenario;
 use scenarios::cluster::SimDuration;
-use scenarios::internal::Meter;
+use scenarios::budget::Meter;
 use sim_core::kernel::SortedMap;
-use trials::internal::{Base, Impact, Recovery, Trial, whole_seconds};
+use trials::{Base, Impact, Recovery, Trial, whole_seconds};
 
 use crate::end_state::{run_to_end, running_on, with_random_ties};
 use crate::format::printable;

@@ -1,5 +1,5 @@
 //! The page of a sweep.
-use reports::internal::Part;
+use reports::formats::document::report::Part;
 
 use crate::chart::{distribution, heat_map};
 use crate::summary::Summary;

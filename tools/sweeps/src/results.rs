@@ -2,7 +2,7 @@
 use std::fmt;
 use std::ops::Range;
 
-use reports::internal::Untested;
+use reports::analysis::untested::Untested;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use sim_core::kernel::Digest;

@@ -3,9 +3,10 @@ use std::ops::{ControlFlow, Range};
 use std::sync::{Mutex, PoisonError};
 
 use rayon::iter::{ParallelBridge, ParallelIterator};
-use reports::internal::Untested;
+use reports::analysis::untested::Untested;
 use scenarios::runner::{Alike, families};
-use scenarios::{Scenario, storm};
+use scenarios::Scenario;
+use storms;
 use sim_core::kernel::SortedMap;
 use sim_core::model::Sabotage;
 

@@ -1,13 +1,12 @@
 //! Whether a service serves: a replica serves and has its data, and the sites of the service have all that they need.
 
-use reports::internal::must_last;
+use reports::analysis::sites::must_last;
 use reports::phrases::joined;
 use scenarios::cluster::{Cluster, SimDuration, SimTime};
 use scenarios::sites::{Site, SiteList, sites_of_cluster};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
 use sim_core::model::{DataState, Storage, TaskId};
-use trials::internal::{Impact, serving_replicas};
+use trials::{Impact, serving_replicas};
 
 /// What a service lacks to serve its users, the worst last. Why replicas are missing is in the engine's record of obstacles.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

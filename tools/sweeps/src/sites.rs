@@ -1,6 +1,8 @@
 //! The model of sites in the output of commands that make many runs.
 use reports::counted;
-use reports::internal::{SITES_MAX, SiteList, is_long_run};
+use reports::wording::sites::SITES_MAX;
+use reports::analysis::sites::SiteList;
+use reports::analysis::run::is_long_run;
 use reports::locale::Locale;
 use scenarios::Scenario;
 

@@ -1,15 +1,15 @@
 //! The availability of a cluster whose hosts fail one at a time.
-pub(crate) mod attempt;
-pub(crate) mod causes;
-pub(crate) mod updates;
+pub mod attempt;
+pub mod causes;
+pub mod updates;
 
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use scenarios::Scenario;
 use scenarios::cluster::SimDuration;
-use scenarios::internal::work;
+use scenarios::budget::work;
 use sim_core::kernel::SortedSet;
 use sim_core::model::ServiceMode;
-use trials::internal::{Base, Trial};
+use trials::{Base, Trial};
 
 use self::causes::{Cause, Causes, Outlook};
 use crate::end_state::{run_to_end, running_on};

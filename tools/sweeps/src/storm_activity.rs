@@ -1,6 +1,6 @@
 //! In how many storms of a batch tasks have run and faults have happened, and what none of them has reached.
 use reports::counted;
-use scenarios::storm::internal::Activity;
+use storms::activity::Activity;
 
 use crate::rows::Row;
 

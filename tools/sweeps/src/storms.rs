@@ -3,8 +3,8 @@ use std::collections::BTreeMap;
 use std::fmt::Display;
 
 use reports::counted;
-use scenarios::storm::{Excuse, StormReport, Waiver};
-use sim_core::internal::{Exception, scheduling_invariants};
+use storms::{Excuse, StormReport, Waiver};
+use sim_core::invariants::{Exception, scheduling_invariants};
 
 use crate::rows::Row;
 use crate::storm_activity;
@@ -129,7 +129,7 @@ fn section<R: Display>(heading: &str, reasons: &[R], key_of: fn(&R) -> String, r
 
 #[cfg(test)]
 mod tests {
-    use scenarios::storm::report;
+    use storms::report;
     use sim_core::model::Sabotage;
 
     use super::*;

@@ -9,7 +9,7 @@ use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
 use reports::document::Block;
-use reports::internal::Untested;
+use reports::analysis::untested::Untested;
 use reports::phrases::joined;
 use reports::{counted, csv_cell};
 use sim_core::model::setup::PlacementStrategy;

@@ -6,7 +6,7 @@ use std::ops::Range;
 
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
-use reports::internal::time_as_written;
+use reports::wording::time::time_as_written;
 use ring::digest::{Context, SHA256};
 use scenarios::edit::ties_name;
 use scenarios::limits::{self, Exceeded};
@@ -412,7 +412,7 @@ impl Sweep {
     #[must_use]
     pub fn scenario_label(&self) -> String {
         if self.is_generated() {
-            scenarios::internal::generated_label(&self.label)
+            scenarios::declared::generated_label(&self.label)
         } else {
             self.label.clone()
         }

@@ -2,7 +2,7 @@
 //!
 //! A change is `[path, value]`, or `[path, start, count, new]`, which replaces `count` items of a list or UTF-16 code units of
 //! a text. A path is a list of keys and indices.
-use reports::internal::{Json, Table};
+use reports::formats::page::{Json, Table};
 use serde::Serialize;
 use serde_json::{Value, json};
 

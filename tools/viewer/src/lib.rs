@@ -13,43 +13,23 @@ mod runs;
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 use miniz_oxide::deflate::compress_to_vec;
-#[doc(hidden)]
-pub use {
-    answer::answer,
-    live::Sessions,
-    runs::{RunSource, first_run, first_run_in},
-};
+pub use answer::answer;
+pub use levels::SANDBOX;
+pub use live::Sessions;
+pub use runs::{RunSource, first_run, first_run_in};
+use reports::formats::document::report::Report;
 
-/// What only the other crates of swarm-sim use. Nothing here is promised to programs.
-#[doc(hidden)]
-pub mod internal {
-    use reports::internal::Report;
-
-    pub use crate::levels::SANDBOX;
-
-    /// The bundled page without any data.
-    pub const PAGE: &str = crate::PAGE;
-
-    /// The title of the bundled page, and the element in which the player draws.
-    pub(crate) const TITLE: &str = "<title>swarm-sim</title>";
-    pub(crate) const PLAYER: &str = "<div id=\"app\">";
-
-    /// A page that opens on the report of a run, and has the player of that run. `run` is what [`reports::page_json`] returns.
-    #[must_use]
-    pub fn page_with_report(report: &Report, run: &str) -> String {
-        // The data of the run has no `<`, and so neither of these.
-        let page = crate::report(run).replacen(TITLE, &report.title_element(), 1);
-        page.replacen(PLAYER, &(report.beside_player() + PLAYER), 1)
-    }
-}
 
 /// The bundled page, with a place for its data.
-const PAGE: &str = include_str!("../assets/page.html");
+pub const PAGE: &str = include_str!("../assets/page.html");
 /// What stands in this place.
 const PLACE: &str = "\"data of the page\"";
 /// The start of the script with the terminal emulator. A report takes no input, and is much smaller without it.
 const TERMINAL: &str = "<script id=\"terminal\">";
 const SCRIPT_END: &str = "</script>";
+/// The title of the bundled page, and the element in which the player draws.
+const TITLE: &str = "<title>swarm-sim</title>";
+const PLAYER: &str = "<div id=\"app\">";
 /// The comments around the essay's description, text and words. Only a page that can run scenarios shows the essay.
 const ESSAY: &str = "<!--essay-->";
 const ESSAY_END: &str = "<!--/essay-->";
@@ -60,7 +40,6 @@ const LEVEL: u8 = 2;
 
 /// A page with only the player of one run. `run` is what [`reports::page_json`] returns.
 #[must_use]
-#[doc(hidden)]
 pub fn report(run: &str) -> String {
     let data = if run.len() > PLAIN_MAX {
         format!("{{\"deflated\":\"{}\"}}", BASE64_STANDARD.encode(compress_to_vec(run.as_bytes(), LEVEL)))
@@ -70,11 +49,18 @@ pub fn report(run: &str) -> String {
     with_data(&without(&without(PAGE, ESSAY, ESSAY_END), TERMINAL, SCRIPT_END), &data)
 }
 
+/// A page that opens on the report of a run, and has the player of that run. `run` is what [`reports::page_json`] returns.
+#[must_use]
+pub fn page_with_report(summary: &Report, run: &str) -> String {
+    // The data of the run has no `<`, and so neither of these.
+    let page = report(run).replacen(TITLE, &summary.title_element(), 1);
+    page.replacen(PLAYER, &(summary.beside_player() + PLAYER), 1)
+}
+
 /// Runs a scenario that refers to no files, and returns the page that shows the run.
 ///
 /// # Errors
 /// If the text is not a scenario.
-#[doc(hidden)]
 pub fn report_of(source: RunSource<'_>) -> Result<String, scenarios::ScenarioErrors> {
     let scenario = source.parse(&stacks::Client::without_files())?;
     Ok(report(&runs::page_of(&scenario, source.label, reports::locale::Locale::ENGLISH).to_string()))
@@ -82,14 +68,12 @@ pub fn report_of(source: RunSource<'_>) -> Result<String, scenarios::ScenarioErr
 
 /// A page that asks the address it came from to run scenarios. `first` is the answer that it begins with.
 #[must_use]
-#[doc(hidden)]
 pub fn live_page(first: &str) -> String {
     with_data(PAGE, &format!("{{\"engine\":\"http\",\"first\":{first}}}"))
 }
 
 /// A page that follows a cluster that is served at the same address.
 #[must_use]
-#[doc(hidden)]
 pub fn session_page() -> String {
     let data = serde_json::json!({ "engine": "session", "grammar": scenarios::lab::grammar() });
     with_data(&without(PAGE, ESSAY, ESSAY_END), &data.to_string())
@@ -115,7 +99,7 @@ mod tests {
 
     #[test]
     fn the_page_has_one_place_for_a_report_and_one_for_its_title() {
-        assert_eq!([internal::PLAYER, internal::TITLE].map(|place| PAGE.matches(place).count()), [1, 1]);
+        assert_eq!([PLAYER, TITLE].map(|place| PAGE.matches(place).count()), [1, 1]);
     }
 
     #[test]

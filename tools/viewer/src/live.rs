@@ -9,9 +9,10 @@
 //! one, as after Undo, is played from its start.
 use std::sync::{Mutex, PoisonError};
 
-use reports::internal::Json;
+use reports::formats::page::Json;
 use reports::locale::Locale;
-use scenarios::internal::{LiveRun, WrittenEntry};
+use scenarios::runner::live::LiveRun;
+use scenarios::entries::WrittenEntry;
 use scenarios::lab::Exchange;
 use scenarios::{ScenarioErrors, edit, reporting};
 use serde::Deserialize;

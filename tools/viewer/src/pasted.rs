@@ -1,7 +1,8 @@
 //! The commands in a text that is pasted into the page.
 use scenarios::ScenarioOptions;
 use scenarios::lab::Lab;
-use scenarios::lab::internal::{ExtractedCommand, needs_guessing};
+use scenarios::lab::extraction::ExtractedCommand;
+use scenarios::lab::statements::needs_guessing;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use stacks::Client;
@@ -29,7 +30,7 @@ impl Pasted {
         let options = ScenarioOptions { seed: self.seed, ..ScenarioOptions::default() };
         let mut lab =
             Lab::new(&self.text, &self.label, &options, client).map_err(|errors| errors.to_string())?;
-        if !scenarios::internal::takes_scripts(lab.cluster().simulation().view().setup()) {
+        if !scenarios::fault_plan::takes_scripts(lab.cluster().simulation().view().setup()) {
             return Ok(json!({ "commands": null }).to_string());
         }
         lab.advance_to(time(&self.at).ok_or_else(|| format!("`{}` is not a time", self.at))?);

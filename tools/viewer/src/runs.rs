@@ -1,10 +1,11 @@
 //! Runs scenarios for the page.
 use std::sync::{Arc, LazyLock};
 
-use reports::internal::{Json, RunAnswer, page_data};
+use reports::formats::page::{Json, page_data};
+use reports::analysis::answer::RunAnswer;
 use reports::locale::Locale;
 use reports::{PageView, ScenarioInfo};
-use scenarios::internal::WrittenEntry;
+use scenarios::entries::WrittenEntry;
 use scenarios::kubernetes::{self, Comparison, End};
 use scenarios::lab::{self, Exchange};
 use scenarios::runner::{RunObserver, RunOptions, RunOutcome, run_in};

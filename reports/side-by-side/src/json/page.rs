@@ -3,8 +3,7 @@
 
 use kubernetes::PodId;
 use serde_json::{Value as Json, json};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SimTime, SortedMap};
+use sim_core::kernel::{SortIndirect, SimTime, SortedMap};
 
 use super::{History, notes, system, value};
 use crate::sides::{Series, ServiceRun, Side};

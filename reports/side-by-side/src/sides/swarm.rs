@@ -2,16 +2,13 @@
 mod stopping;
 
 use sim_core::Recording;
-use sim_core::internal::{Events, FaultKind, Faults, RunInput};
+use sim_core::record::events::{Events, Faults};
+use sim_core::model::{FaultKind, RunInput, BackendEvent, CommandId, ContainerEvent, Fact, FactRecord, FailureCause, HostId, NodeId, NodeState, ServiceId, ServiceMode, ServiceSpec, Setup, TaskId, TaskSpec, TaskState, TrafficId, UpdateState};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::{Label, keys};
 use sim_core::model::details::ErrorKind;
 use sim_core::model::setup::{Start, SwarmPart};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
-use sim_core::model::{
-    BackendEvent, CommandId, ContainerEvent, Fact, FactRecord, FailureCause, HostId, NodeId, NodeState,
-    ServiceId, ServiceMode, ServiceSpec, Setup, TaskId, TaskSpec, TaskState, TrafficId, UpdateState,
-};
 use sim_core::record::Existence;
 
 use super::{ServiceRun, Side, SourceRun, Update};

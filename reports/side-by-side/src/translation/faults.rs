@@ -2,9 +2,10 @@
 
 use kubernetes::setup::{Action, Command, Place, Victim};
 use reports::{Tone, on_one_line};
-use sim_core::internal::{FaultKind, Faults, SetOperations};
+use sim_core::model::{FaultKind, self, ContainerEvent, Fact, HostId};
+use sim_core::record::events::Faults;
+use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::{SortedMap, SortedSet};
-use sim_core::model::{self, ContainerEvent, Fact, HostId};
 
 use super::Translator;
 use super::nodes::node_of;

@@ -1,15 +1,12 @@
 //! The spec of a task becomes a pod template, and the behaviour of its image a program.
 use kubernetes::setup::{Exit, OnSignal, Probes, Program, Requirement, Template};
-use sim_core::internal::CheckVerdict;
+use sim_core::model::program::check::CheckVerdict;
 use sim_core::kernel::{Digest, SimDuration};
 use sim_core::model::constraint::Operator;
 use sim_core::model::image::ImageReference;
 use sim_core::model::setup::{HealthBehaviour, HostSetup, ImageProfile, OnStop};
 use sim_core::model::spec::{HealthConfig, MountKind};
-use sim_core::model::{
-    ContainerSpec, HostId, LOCAL_DRIVER, PublishMode, ServiceMode, ServiceSpec, Storage, TaskSpec,
-    TransportProtocol,
-};
+use sim_core::model::{ContainerSpec, HostId, LOCAL_DRIVER, PublishMode, ServiceMode, ServiceSpec, Storage, TaskSpec, TransportProtocol};
 
 use super::Translator;
 use super::nodes::{label_of, node_of, resources};

@@ -2,7 +2,7 @@
 //! meets the same services in both systems wherever their rules allow it.
 use std::sync::Arc;
 
-use sim_core::internal::Faults;
+use sim_core::record::events::Faults;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::{Fact, TaskState};
 

@@ -2,7 +2,7 @@
 use std::ops::RangeInclusive;
 
 use sim_core::Recording;
-use sim_core::internal::obstacles::Recovery;
+use sim_core::metrics::obstacles::Recovery;
 use sim_core::kernel::SimTime;
 use sim_core::model::{CommandId, HostId, TrafficId};
 

@@ -3,13 +3,10 @@ use std::mem::discriminant;
 use std::sync::Arc;
 
 use sim_core::Recording;
-use sim_core::internal::obstacles::Obstacle;
-use sim_core::internal::{Events, Faults, SortIndirect};
-use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
-use sim_core::model::command::{
-    ContainerCommand, DockerCommand, ExtendedCommand, FileCommand, NetworkCommand, NodeCommand,
-    ServiceCommand, StackCommand, SwarmCommand, VolumeCommand,
-};
+use sim_core::model::obstacle::Obstacle;
+use sim_core::record::events::{Events, Faults};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::model::command::{ContainerCommand, DockerCommand, ExtendedCommand, FileCommand, NetworkCommand, NodeCommand, ServiceCommand, StackCommand, SwarmCommand, VolumeCommand};
 use sim_core::model::details::{Action, ErrorReason, ObjectKind, Precondition};
 use sim_core::model::setup::Stimulus;
 use sim_core::model::{CommandId, Fact, FactId, FactRecord, HostId, Subject};

@@ -1,6 +1,6 @@
 //! Chooses the fixes of a finding: first what removes its cause, then what could not be tried, then what only softens it.
-use sim_core::internal::SortIndirect;
-use sim_core::internal::obstacles::{Obstacle, ObstacleKind};
+use sim_core::kernel::SortIndirect;
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::model::setup::Origin;
 use sim_core::model::{ObjectId, ProxyProblem};
 

@@ -3,8 +3,8 @@ use std::cmp::Reverse;
 use std::mem::discriminant;
 
 use sim_core::Recording;
-use sim_core::internal::Exception;
-use sim_core::internal::obstacles::{Obstacle, ObstacleKind};
+use sim_core::invariants::Exception;
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::kernel::SortedMap;
 use sim_core::model::NeedReaction;
 

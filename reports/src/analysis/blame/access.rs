@@ -1,6 +1,7 @@
 //! Clients that cannot reach a service because of its ports or networks.
 use sim_core::Recording;
-use sim_core::internal::{Events, has_image_key};
+use sim_core::record::events::Events;
+use sim_core::model::setup::by_image::has_image_key;
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::{Origin, Traffic};
 use sim_core::model::{Fact, FactRecord, Failure, ObjectId, PortConfig, RequestsFailed, ServiceSpec};

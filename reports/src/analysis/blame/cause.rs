@@ -1,6 +1,6 @@
 //! The blame for an effect, together with what the runs without it show.
 use sim_core::Recording;
-use sim_core::internal::Counterfactual;
+use sim_core::metrics::counterfactual::Counterfactual;
 
 use super::{Blame, Checked, Delay, Evidence, Flaw, Harm, HarmKind, Measure, Selection, checked_harms};
 use crate::analysis::fault_groups::FaultIndex;

@@ -1,6 +1,6 @@
 //! Checks the blame for outages and lost data, and lists the runs that all checks still need.
 use sim_core::Recording;
-use sim_core::internal::Omitted;
+use sim_core::metrics::counterfactual::Omitted;
 
 use super::delays::checked_delays;
 use super::experiment::{Checked, Experiments, Wanted, wanted_for_requests};

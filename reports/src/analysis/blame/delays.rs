@@ -4,9 +4,9 @@
 //! fault, and the experiments decide.
 
 use sim_core::Recording;
-use sim_core::internal::SortIndirect;
-use sim_core::internal::measure::{LatencyRise, RequestOutcomes, SeriesOptions};
-use sim_core::kernel::{SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap};
+use sim_core::metrics::impact::{LatencyRise, RequestOutcomes};
+use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::model::{Fact, ObjectId, TrafficId};
 
 use super::affected::{AffectedRequests, Measure, count_slower, second_of, users};

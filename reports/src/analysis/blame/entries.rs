@@ -1,13 +1,11 @@
 //! The commands and faults that an experiment can leave out. The others set the cluster up.
 
 use sim_core::Recording;
-use sim_core::internal::measure::is_from_users;
-use sim_core::internal::{Events, Faults, SortIndirect};
-use sim_core::kernel::{SimTime, SortedMap, SortedSet};
+use sim_core::metrics::impact::is_from_users;
+use sim_core::record::events::{Events, Faults};
+use sim_core::kernel::{SortIndirect, SimTime, SortedMap, SortedSet};
 use sim_core::model::command::{NodeChange, NodeCommand, ServiceCommand, StackCommand, SwarmCommand};
-use sim_core::model::{
-    Availability, CommandId, DockerCommand, Fact, FactId, FactRecord, ObjectId, Subject, TaskState, TrafficId,
-};
+use sim_core::model::{Availability, CommandId, DockerCommand, Fact, FactId, FactRecord, ObjectId, Subject, TaskState, TrafficId};
 use sim_core::record::Existence;
 
 use super::target::target;

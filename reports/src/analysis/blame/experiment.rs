@@ -7,8 +7,9 @@ mod load;
 use std::sync::{Mutex, PoisonError};
 
 use sim_core::Recording;
-use sim_core::internal::{Counterfactual, Faults, Omitted, SortIndirect};
-use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::metrics::counterfactual::{Counterfactual, Omitted};
+use sim_core::record::events::Faults;
+use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
 use sim_core::model::{Fact, FactId, FactRecord, Failure, TrafficId};
 use sim_core::record::Existence;
 

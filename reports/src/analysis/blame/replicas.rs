@@ -1,8 +1,10 @@
 //! Why no replica of a service serves at some time, or none can be reached from a host.
 use sim_core::Recording;
-use sim_core::internal::{Conditions, Event, Events, FaultKind, Faults, replica};
+use sim_core::metrics::conditions::Conditions;
+use sim_core::model::{Event, FaultKind, FactRecord, HostId, NodeState, ServiceId, Slot, SwarmPort, TaskId, TaskState};
+use sim_core::record::events::{Events, Faults};
+use sim_core::record::restart_loops::replica;
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{FactRecord, HostId, NodeState, ServiceId, Slot, SwarmPort, TaskId, TaskState};
 
 use super::Blame;
 use super::entries::node_change;

@@ -1,13 +1,12 @@
 //! Passes the blame along the chains of causes, and notes for each task when it served and what ended that.
 
 use sim_core::Recording;
-use sim_core::internal::{Conditions, Event, Events, FaultKind, Faults, Replica, replica};
+use sim_core::metrics::conditions::Conditions;
+use sim_core::model::{Event, FaultKind, Absence, Availability, ContainerEvent, DataEvent, Fact, FactId, FactRecord, HostId, MissingNeed, NeedFact, NodeId, OomScope, ServiceId, Setup, TaskId, TaskSpec, TaskState};
+use sim_core::record::events::{Events, Faults};
+use sim_core::record::restart_loops::{Replica, replica};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::image::ImageReference;
-use sim_core::model::{
-    Absence, Availability, ContainerEvent, DataEvent, Fact, FactId, FactRecord, HostId, MissingNeed,
-    NeedFact, NodeId, OomScope, ServiceId, Setup, TaskId, TaskSpec, TaskState,
-};
 use sim_core::record::Existence;
 
 use super::entries::node_change;

@@ -3,11 +3,10 @@
 //! It records what made an event possible: a program can only fail because a command started it. A reader who asks why it failed
 //! wants to know what made it fail, not who started it.
 use sim_core::Recording;
-use sim_core::internal::{Conditions, FaultKind, Faults, own_end};
-use sim_core::model::{
-    Availability, ContainerEvent, Fact, FactId, FactRecord, NodeState, RaftRole, SessionEvent, Subject,
-    TaskId, TaskState, UpdateState,
-};
+use sim_core::metrics::conditions::Conditions;
+use sim_core::model::{FaultKind, Availability, ContainerEvent, Fact, FactId, FactRecord, NodeState, RaftRole, SessionEvent, Subject, TaskId, TaskState, UpdateState};
+use sim_core::record::events::Faults;
+use sim_core::record::restart_loops::own_end;
 
 use super::replacements::Replacements;
 use super::{is_fault_cause, is_heartbeat_timeout};

@@ -3,11 +3,11 @@ use std::cmp::Reverse;
 use std::mem::{Discriminant, discriminant};
 
 use sim_core::Recording;
-use sim_core::internal::obstacles::ObstacleKind;
-use sim_core::internal::{FaultKind, Faults, SortIndirect};
-use sim_core::kernel::SimDuration;
+use sim_core::model::obstacle::ObstacleKind;
+use sim_core::model::{FaultKind, Fact, FactId, TrafficId};
+use sim_core::record::events::Faults;
+use sim_core::kernel::{SortIndirect, SimDuration};
 use sim_core::model::command::{DockerCommand, ServiceCommand};
-use sim_core::model::{Fact, FactId, TrafficId};
 
 use super::Incident;
 use crate::analysis::blame::Flaw;

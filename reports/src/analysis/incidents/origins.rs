@@ -1,16 +1,16 @@
 //! What lies behind an obstacle, a failure or lost data, as far as the run has recorded it.
-use sim_core::internal::local::{ImageCommand, LocalCommand};
-use sim_core::internal::obstacles::{Obstacle, ObstacleTime, PlacementFilter, TaskFailure};
-use sim_core::internal::{CheckVerdict, Conditions, FaultKind, Faults};
+use sim_core::model::standalone::{ImageCommand, LocalCommand};
+use sim_core::model::obstacle::{Obstacle, PlacementFilter};
+use sim_core::metrics::obstacles::{ObstacleTime, TaskFailure};
+use sim_core::model::program::check::CheckVerdict;
+use sim_core::metrics::conditions::Conditions;
+use sim_core::model::{FaultKind, Absence, Availability, DataCopy, DataEvent, Fact, HostId, NodeId, NodeState, RegistryState, Resources, Storage, SwarmPort, TaskId, TaskState, UpdateOrder};
+use sim_core::record::events::Faults;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::command::{ExtendedCommand, STACK_LABEL};
 use sim_core::model::image::ImageReference;
 use sim_core::model::setup::image_name;
 use sim_core::model::spec::HealthConfig;
-use sim_core::model::{
-    Absence, Availability, DataCopy, DataEvent, Fact, HostId, NodeId, NodeState, RegistryState, Resources,
-    Storage, SwarmPort, TaskId, TaskState, UpdateOrder,
-};
 use sim_core::{DataNote, Recording};
 
 use super::episodes::Episode;

@@ -2,9 +2,8 @@
 use std::cmp::Reverse;
 use std::ops::Range;
 
-use sim_core::internal::SortIndirect;
-use sim_core::internal::measure::RequestOutcomes;
-use sim_core::kernel::{SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap};
+use sim_core::metrics::impact::RequestOutcomes;
 use sim_core::model::FactId;
 
 use super::IncidentInput;

@@ -1,10 +1,9 @@
 //! The answers to "why?": each is one recorded circumstance, which becomes one sentence.
 use std::mem::{Discriminant, discriminant};
 
-use sim_core::internal::Exception;
-use sim_core::internal::obstacles::{
-    Obstacle, ObstacleKind, ObstacleTime, PlacementFilter, TaskFailure, UpdateRecord,
-};
+use sim_core::invariants::Exception;
+use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter};
+use sim_core::metrics::obstacles::{ObstacleTime, TaskFailure, UpdateRecord};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{DataCopy, FactId, HostId, NodeId, Platform, ProxyProblem, ServiceId, TaskId};
 

@@ -3,10 +3,11 @@ use std::borrow::Cow;
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::internal::{AppliedFault, FaultKind, Faults, StepLatencies};
+use sim_core::model::{AppliedFault, FaultKind, ContainerEvent, Fact, ObjectId, TaskState, TrafficId};
+use sim_core::record::events::Faults;
+use sim_core::metrics::counterfactual::StepLatencies;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::{Load, Origin};
-use sim_core::model::{ContainerEvent, Fact, ObjectId, TaskState, TrafficId};
 
 use super::{Remedy, is_call};
 use crate::Run;

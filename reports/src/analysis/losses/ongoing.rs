@@ -1,11 +1,8 @@
 //! What becomes of the requests of a subject at the end of a run.
 
-use sim_core::internal::{Event, Events, Faults, SortIndirect};
-use sim_core::kernel::{SimDuration, SimTime, SortedSet};
-use sim_core::model::{
-    Fact, FactRecord, Failure, FailureDetail, HostId, ObjectId, ProxyFact, PublishMode, RequestsFailed,
-    ServiceId, ServiceSpec, Subject, TrafficId,
-};
+use sim_core::model::{Event, Fact, FactRecord, Failure, FailureDetail, HostId, ObjectId, ProxyFact, PublishMode, RequestsFailed, ServiceId, ServiceSpec, Subject, TrafficId};
+use sim_core::record::events::{Events, Faults};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedSet};
 use sim_core::traffic::{Counts, Tally};
 
 use super::{LossKey, Losses, LostRequests, Reason, is_call};

@@ -1,9 +1,9 @@
 //! What would have prevented lost and late requests, measured in further runs of the scenario.
 
 use sim_core::Recording;
-use sim_core::internal::{AppliedFault, Faults, SortIndirect};
-use sim_core::kernel::{SortedMap, SortedSet};
-use sim_core::model::{Failure, FailureCause, ObjectId, PublishMode, TrafficId};
+use sim_core::model::{AppliedFault, Failure, FailureCause, ObjectId, PublishMode, TrafficId};
+use sim_core::record::events::Faults;
+use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
 
 use super::counts::{Drawback, LossCounts, Saving, closes_port};
 use super::{LossKey, Losses, Reason};

@@ -1,6 +1,5 @@
 //! What the audit of a stack has found against the greatest cost of each site.
-use sim_core::internal::measure::Ratio;
-use sim_core::kernel::SortedMap;
+use sim_core::kernel::{Ratio, SortedMap};
 
 /// What can be done about the obstacle that costs a site most.
 #[derive(Clone, Debug)]

@@ -1,5 +1,5 @@
 //! The short form of a run: its answer on one screen, below whatever the user has asked to see.
-use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortIndirect;
 
 use super::{Room, finding_entry, findings, long};
 use crate::analysis::answer::ClaimSubject;

@@ -2,9 +2,8 @@
 use std::ops::Range;
 
 use plotters::prelude::*;
-use sim_core::internal::SortIndirect;
-use sim_core::internal::measure::{Ratio, RequestOutcomes, ServiceImpact};
-use sim_core::kernel::{Ppm, SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{SortIndirect, Ratio, Ppm, SimDuration, SimTime, SortedMap};
+use sim_core::metrics::impact::{RequestOutcomes, ServiceImpact};
 use sim_core::model::{ObjectId, TrafficId};
 
 use super::canvas::{HARM, HARM_PALE, INK, RUN_PALE, SOFT, Swatch, elided, number};

@@ -6,8 +6,10 @@ use std::ops::Range;
 
 use plotters::prelude::*;
 use sim_core::Recording;
-use sim_core::internal::measure::{Ratio, ServiceHistory, SlowPeriod, TimeSeries};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{Ratio, SimDuration, SimTime};
+use sim_core::metrics::history::ServiceHistory;
+use sim_core::metrics::impact::SlowPeriod;
+use sim_core::metrics::time_series::TimeSeries;
 use sim_core::model::{ObjectId, TrafficId};
 
 use super::ChartKind;

@@ -4,9 +4,9 @@ use std::cmp::Reverse;
 use plotters::backend::SVGBackend;
 use plotters::prelude::*;
 use sim_core::Recording;
-use sim_core::internal::SortIndirect;
-use sim_core::internal::obstacles::{Breakdown, ObstacleKind, Recovery};
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SortIndirect, SimDuration};
+use sim_core::metrics::obstacles::{Breakdown, Recovery};
+use sim_core::model::obstacle::ObstacleKind;
 
 use super::ChartKind;
 use super::canvas::{

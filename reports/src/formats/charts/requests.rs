@@ -7,7 +7,8 @@ use std::ops::Range;
 
 use plotters::prelude::*;
 use sim_core::Recording;
-use sim_core::internal::measure::{RequestOutcomes, ServiceHistory};
+use sim_core::metrics::impact::RequestOutcomes;
+use sim_core::metrics::history::ServiceHistory;
 use sim_core::kernel::SimTime;
 use sim_core::model::{FailureCause, ObjectId, TrafficId};
 use sim_core::traffic::Counts;

@@ -3,9 +3,8 @@
 
 use plotters::prelude::*;
 use sim_core::Recording;
-use sim_core::internal::SortIndirect;
-use sim_core::internal::measure::{ReplicaCounts, ServiceHistory};
-use sim_core::kernel::{SimTime, SortedMap};
+use sim_core::kernel::{SortIndirect, SimTime, SortedMap};
+use sim_core::metrics::history::{ReplicaCounts, ServiceHistory};
 
 use super::ChartKind;
 use super::canvas::{HARM, INK, LINE, RUN, RUN_PALE, SOFT, Swatch};

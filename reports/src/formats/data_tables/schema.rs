@@ -3,8 +3,7 @@ use std::convert::identity;
 
 use serde::Serialize;
 use sim_core::Recording;
-use sim_core::internal::measure::Ratio;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{Ratio, SimDuration, SimTime};
 
 /// The rows of a table, computed one by one.
 pub(crate) type Rows<'a, Row> = Box<dyn Iterator<Item = Row> + 'a>;

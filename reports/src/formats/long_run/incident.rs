@@ -3,9 +3,10 @@ use std::ops::Range;
 
 use serde_json::{Value, json};
 use sim_core::Recording;
-use sim_core::internal::measure::ServiceImpact;
-use sim_core::internal::{Conditions, Omitted, SortIndirect};
-use sim_core::kernel::{SimDuration, SimTime, SortedMap};
+use sim_core::metrics::impact::ServiceImpact;
+use sim_core::metrics::conditions::Conditions;
+use sim_core::metrics::counterfactual::Omitted;
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap};
 
 use crate::analysis::answer::RunAnswer;
 use crate::analysis::incidents::Incident;

@@ -1,7 +1,6 @@
 //! The sites of a run as text and as JSON: their availability, what costs each most, and the fix for that.
 use serde_json::{Value, json};
-use sim_core::internal::SortIndirect;
-use sim_core::internal::measure::Ratio;
+use sim_core::kernel::{SortIndirect, Ratio};
 
 use crate::analysis::answer::RunAnswer;
 use crate::analysis::sites::SiteList;

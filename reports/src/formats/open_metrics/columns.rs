@@ -2,7 +2,7 @@
 use std::{io, iter};
 
 use sim_core::Recording;
-use sim_core::internal::measure::LatencyHistogram;
+use sim_core::traffic::LatencyHistogram;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 
 use super::writer::{Family, Writer, seconds};

@@ -1,7 +1,7 @@
 //! The syntax of OpenMetrics, and what Prometheus needs of timestamps.
 use std::io::{self, Write};
 
-use sim_core::internal::decimal;
+use sim_core::kernel::decimal::decimal;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::METRICS;
 

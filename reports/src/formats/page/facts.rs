@@ -2,7 +2,7 @@
 use rustc_hash::FxHashMap;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
-use sim_core::internal::Faults;
+use sim_core::record::events::Faults;
 use sim_core::kernel::SimDuration;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, FactRecord, ObjectId, Subject};

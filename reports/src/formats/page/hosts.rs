@@ -1,11 +1,11 @@
 //! What a host is at a moment, and what the managers think of it.
 
 use sim_core::client::pretty;
-use sim_core::internal::{FaultKind, Faults};
+use sim_core::model::{FaultKind, Availability, Fact, FactRecord, HostId, ManagerEvent, NodeId, NodeState, RaftRole};
+use sim_core::record::events::Faults;
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::setup::Start;
-use sim_core::model::{Availability, Fact, FactRecord, HostId, ManagerEvent, NodeId, NodeState, RaftRole};
 
 use super::steps::Steps;
 use super::view::InitialState;

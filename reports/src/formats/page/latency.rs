@@ -1,5 +1,6 @@
 //! The latency of a traffic source over time.
-use sim_core::internal::measure::{SlowPeriod, TimeSeries};
+use sim_core::metrics::impact::SlowPeriod;
+use sim_core::metrics::time_series::TimeSeries;
 use sim_core::model::TrafficId;
 
 use super::json::{Json, Table, object};

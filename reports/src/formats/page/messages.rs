@@ -2,8 +2,8 @@
 //! for. `essay/recording.ts` of the page reads it.
 use serde_json::{Value, json};
 use sim_core::capture::{Transfer, TransferKind, TransferOutcome};
-use sim_core::internal::SortIndirect;
-use sim_core::internal::obstacles::{Gap, GapEnd, Interval};
+use sim_core::kernel::SortIndirect;
+use sim_core::metrics::obstacles::{Gap, GapEnd, Interval};
 use sim_core::model::ObjectId;
 
 use super::json::{Json, Table, object};

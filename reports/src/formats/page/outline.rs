@@ -1,14 +1,11 @@
 //! What the page needs to arrange hosts, services and tasks: who has which role, and what exists when.
 
 use serde_json::{Value, json};
-use sim_core::internal::{FaultKind, Faults};
+use sim_core::model::{FaultKind, CommandId, DockerCommand, Fact, FactRecord, HostId, NodeId, NodeRole, ServiceId, ServiceMode, SessionEvent, TaskState};
+use sim_core::record::events::Faults;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::command::SwarmCommand;
 use sim_core::model::setup::{Start, Stimulus, SwarmPart};
-use sim_core::model::{
-    CommandId, DockerCommand, Fact, FactRecord, HostId, NodeId, NodeRole, ServiceId, ServiceMode,
-    SessionEvent, TaskState,
-};
 use sim_core::record::Existence;
 
 use super::steps::Steps;

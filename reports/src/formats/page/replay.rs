@@ -3,14 +3,11 @@ mod output;
 
 use std::ops::Bound;
 
-use sim_core::internal::{FaultKind, Faults};
+use sim_core::model::{FaultKind, Fact, FactRecord, HostId, NodeId, ObjectId, Place, ServiceId, ServiceMode, ServiceSpec, Subject, TaskId, TaskState, UpdateState, constraint};
+use sim_core::record::events::Faults;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::keys;
 use sim_core::model::setup::{Start, SwarmPart};
-use sim_core::model::{
-    Fact, FactRecord, HostId, NodeId, ObjectId, Place, ServiceId, ServiceMode, ServiceSpec, Subject, TaskId,
-    TaskState, UpdateState, constraint,
-};
 use sim_core::record::Existence;
 use sim_core::{Recording, View};
 

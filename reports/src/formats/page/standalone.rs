@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 use sim_core::Recording;
-use sim_core::internal::{Event, Events};
+use sim_core::model::{Event, ObjectId, StandaloneEvent};
+use sim_core::record::events::Events;
 use sim_core::kernel::SortedMap;
-use sim_core::model::{ObjectId, StandaloneEvent};
 
 use super::micros;
 

@@ -2,7 +2,7 @@
 use std::sync::Arc;
 
 use serde_json::{Value, json};
-use sim_core::internal::Faults;
+use sim_core::record::events::Faults;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::setup::{Exchange, Printed, ShellSession};
 use sim_core::model::{Fact, FactId, ObjectId};

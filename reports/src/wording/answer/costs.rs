@@ -1,9 +1,8 @@
 //! What a finding has cost, as clauses.
 use std::ops::Range;
 
-use sim_core::internal::SortIndirect;
-use sim_core::internal::measure::WHOLE_RUN;
-use sim_core::kernel::{SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap};
+use sim_core::metrics::impact::WHOLE_RUN;
 
 use super::AnswerWords;
 use crate::analysis::answer::{CommandRun, Finding, RootCause};

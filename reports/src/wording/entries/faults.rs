@@ -1,8 +1,8 @@
 //! A group of faults as a clause.
 use sim_core::Recording;
-use sim_core::internal::{FaultKind, Faults};
+use sim_core::model::{FaultKind, ContainerAction, HostId, Packets, Place, RegistryState};
+use sim_core::record::events::Faults;
 use sim_core::kernel::SortedSet;
-use sim_core::model::{ContainerAction, HostId, Packets, Place, RegistryState};
 
 use crate::analysis::fault_groups::{FaultGroup, Healed, without_target};
 use crate::say;

@@ -1,7 +1,6 @@
 //! The names of faults in the language of a report. Traces have the English ones of [`Names`].
-use sim_core::internal::FaultKind;
+use sim_core::model::{FaultKind, ContainerAction, NoEffect, Packets, RegistryState, SwarmPort};
 use sim_core::metrics::Names;
-use sim_core::model::{ContainerAction, NoEffect, Packets, RegistryState, SwarmPort};
 
 use crate::say;
 use crate::wording::locale::Locale;

@@ -1,5 +1,5 @@
 //! The section on late answers and slow periods: their causes, and what prevents them.
-use sim_core::internal::measure::LatencyRise;
+use sim_core::metrics::impact::LatencyRise;
 
 use super::remedy::SHOWN_MAX;
 use crate::analysis::blame::{Cause, Delay};

@@ -1,6 +1,5 @@
 //! What prevents lost and late requests, in words.
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SortIndirect, SimDuration};
 use sim_core::metrics::Names;
 
 use crate::analysis::losses::{

@@ -1,10 +1,10 @@
 //! Full disks, expired registry tokens, and overlay networks that are in the way of hosts or firewalls.
 
 use sim_core::Recording;
-use sim_core::internal::{Event, EventRecord, Events, FaultKind, Faults};
+use sim_core::model::{Event, EventRecord, FaultKind, FactId, HostId, Packets, ServiceId, ServiceMode, Subject, Subnet, SwarmPort, TaskId};
+use sim_core::record::events::{Events, Faults};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::AllocatedNetwork;
-use sim_core::model::{FactId, HostId, Packets, ServiceId, ServiceMode, Subject, Subnet, SwarmPort, TaskId};
 
 use super::Remark;
 use crate::say;

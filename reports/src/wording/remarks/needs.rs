@@ -1,11 +1,10 @@
 //! What programs and health checks miss, when they find it, and who waits for each other.
 
 use sim_core::Recording;
-use sim_core::internal::{Conditions, Event, EventRecord, FaultKind, SetOperations};
+use sim_core::metrics::conditions::Conditions;
+use sim_core::model::{Event, EventRecord, FaultKind, Absence, FactId, MissingNeed, NeedFact, NeedReaction, ServiceId, Subject, SwarmPort, TaskId};
+use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
-use sim_core::model::{
-    Absence, FactId, MissingNeed, NeedFact, NeedReaction, ServiceId, Subject, SwarmPort, TaskId,
-};
 
 use super::Remark;
 use crate::analysis::deadlocks::Deadlocks;

@@ -3,11 +3,12 @@
 use std::sync::Arc;
 
 use sim_core::Recording;
-use sim_core::internal::traefik::{TraefikLabels, Version};
-use sim_core::internal::{Event, EventRecord, Events};
+use sim_core::proxy::traefik::labels::TraefikLabels;
+use sim_core::proxy::traefik::version::Version;
+use sim_core::model::{Event, EventRecord, ProxyFact, ProxyProblem, ServiceId, Subject, TaskId};
+use sim_core::record::events::Events;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{ProxyFact, ProxyProblem, ServiceId, Subject, TaskId};
 use sim_core::proxy::Reviewer;
 
 use super::Remark;

@@ -1,9 +1,8 @@
 //! Containers that belong to no service. No manager knows them, so nothing replaces them.
 
 use sim_core::Recording;
-use sim_core::internal::{Event, EventRecord};
+use sim_core::model::{Event, EventRecord, StandaloneEvent, Subject};
 use sim_core::kernel::SortedMap;
-use sim_core::model::{StandaloneEvent, Subject};
 
 use super::Remark;
 use crate::say;

@@ -3,13 +3,10 @@
 use std::sync::OnceLock;
 
 use sim_core::Recording;
-use sim_core::internal::{Faults, SortIndirect};
-use sim_core::kernel::{SimTime, SortedMap, SortedSet};
+use sim_core::record::events::Faults;
+use sim_core::kernel::{SortIndirect, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{
-    Fact, FactId, FactRecord, Failure, FileKind, NoEffect, ServiceId, ServiceMode, ServiceSpec, Slot,
-    Subject, TaskId,
-};
+use sim_core::model::{Fact, FactId, FactRecord, Failure, FileKind, NoEffect, ServiceId, ServiceMode, ServiceSpec, Slot, Subject, TaskId};
 use sim_core::record::Existence;
 
 use super::groups::{Group, GroupMember};

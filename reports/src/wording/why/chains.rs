@@ -1,6 +1,6 @@
 //! The chain of causes of a fact, one cause per line.
-use sim_core::internal::{Event, Events};
-use sim_core::model::{Fact, FactRecord, Subject};
+use sim_core::model::{Event, Fact, FactRecord, Subject};
+use sim_core::record::events::Events;
 
 use super::lines::{INDENT, answer, line};
 use crate::analysis::causes::is_fault_cause;

@@ -1,5 +1,5 @@
 //! A single fact as a clause in the past tense, or as a reason.
-use sim_core::internal::Faults;
+use sim_core::record::events::Faults;
 use sim_core::model::{Fact, FactRecord, TaskState};
 
 use crate::analysis::causes::{is_fault_cause, is_heartbeat_timeout};

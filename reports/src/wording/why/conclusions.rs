@@ -3,10 +3,10 @@
 //! Each topic has a file. It says nothing unless the run shows its case.
 
 use sim_core::Recording;
-use sim_core::internal::obstacles::Obstacle;
-use sim_core::internal::{Event, Events};
+use sim_core::model::obstacle::Obstacle;
+use sim_core::model::{Event, NodeId, ProxyFact, ServiceId, Subject, TaskId, UpdateState};
+use sim_core::record::events::Events;
 use sim_core::kernel::SimDuration;
-use sim_core::model::{NodeId, ProxyFact, ServiceId, Subject, TaskId, UpdateState};
 
 use super::restart_loops::restart_loops;
 use super::state::service_of;

@@ -1,6 +1,6 @@
 //! Which programs hang or have hung, and since when.
 
-use sim_core::internal::obstacles::Obstacle;
+use sim_core::model::obstacle::Obstacle;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::{TaskId, TaskSpec};
 

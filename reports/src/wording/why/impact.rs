@@ -1,5 +1,5 @@
 //! What the run has cost the users of a service or of a traffic source so far, in words.
-use sim_core::internal::measure::{RequestOutcomes, SlowPeriod};
+use sim_core::metrics::impact::{RequestOutcomes, SlowPeriod};
 
 use crate::analysis::subject_impact::SubjectImpact;
 use crate::say;

@@ -1,5 +1,5 @@
 //! The findings and warnings about a service, as the answer of the run has them, and where the time of its recoveries went.
-use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortIndirect;
 use sim_core::model::Subject;
 
 use super::Answer;

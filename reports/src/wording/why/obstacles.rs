@@ -1,6 +1,6 @@
 //! The obstacles that the record has for a service at the end of the run, each with the evidence for its kind.
 use sim_core::Recording;
-use sim_core::internal::obstacles::{Obstacle, PlacementFilter};
+use sim_core::model::obstacle::{Obstacle, PlacementFilter};
 use sim_core::model::{FactId, ServiceId, Subject, TaskId, TaskState};
 
 use super::{quorum, starts, waits};

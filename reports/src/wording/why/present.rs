@@ -1,12 +1,10 @@
 //! What is wrong at the end of the run although no replica need be missing: failing requests, faults in force, stale routes.
 
-use sim_core::internal::{Conditions, Event, Events, FaultKind, Faults};
+use sim_core::metrics::conditions::Conditions;
+use sim_core::model::{Event, FaultKind, Availability, ContainerEvent, Fact, FactId, HostId, Place, ProxyFact, ServiceId, ServiceMode, Subject, Task, TaskState};
+use sim_core::record::events::{Events, Faults};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::image::ImageReference;
-use sim_core::model::{
-    Availability, ContainerEvent, Fact, FactId, HostId, Place, ProxyFact, ServiceId, ServiceMode, Subject,
-    Task, TaskState,
-};
 use sim_core::record::Existence;
 
 use super::hindrances::hindrances;

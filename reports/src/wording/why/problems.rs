@@ -1,6 +1,7 @@
 //! The lasting problems of a service as data, from which the key `diagnoses` of the JSON is filled.
-use sim_core::internal::obstacles::{Obstacle, PlacementFilter, UpdateOutcome};
-use sim_core::internal::own_end;
+use sim_core::model::obstacle::{Obstacle, PlacementFilter};
+use sim_core::metrics::obstacles::UpdateOutcome;
+use sim_core::record::restart_loops::own_end;
 use sim_core::kernel::SimDuration;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{DataState, NodeState, ServiceMode, Subject};

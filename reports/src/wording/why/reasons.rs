@@ -1,8 +1,8 @@
 //! Sentences with "because": the decisive facts about a subject, each with its causes.
 
 use sim_core::Recording;
-use sim_core::internal::{Faults, SortIndirect};
-use sim_core::kernel::SimTime;
+use sim_core::record::events::Faults;
+use sim_core::kernel::{SortIndirect, SimTime};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::explanation::{PlacementOutcome, WonBy};
 use sim_core::model::{CommandId, Fact, FactRecord, ServiceId, Subject, TaskId};

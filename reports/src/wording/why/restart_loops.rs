@@ -1,7 +1,7 @@
 //! Explains replicas whose tasks keep ending at the end of the run.
 
 use sim_core::Recording;
-use sim_core::internal::{RestartLoop, tasks_by_replica};
+use sim_core::record::restart_loops::{RestartLoop, tasks_by_replica};
 use sim_core::kernel::SortedMap;
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{ContainerEvent, Fact, FactRecord, RestartPolicy, Service, Subject, TaskId};

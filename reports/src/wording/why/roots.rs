@@ -1,6 +1,6 @@
 //! Follows the needs that a service lacks to the service at which the trouble begins.
 use sim_core::Recording;
-use sim_core::internal::obstacles::Obstacle;
+use sim_core::model::obstacle::Obstacle;
 use sim_core::model::{Absence, MissingNeed, ServiceId, Subject};
 
 use super::obstacles::recent_warnings;

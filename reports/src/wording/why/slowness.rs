@@ -4,7 +4,7 @@
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::internal::measure::ServiceImpact;
+use sim_core::metrics::impact::ServiceImpact;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::{ObjectId, ServiceId, TrafficId};
 

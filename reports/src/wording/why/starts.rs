@@ -1,14 +1,11 @@
 //! The evidence on tasks that get no node or cannot start: a removed secret, a filter, an image that cannot be pulled.
 
 use sim_core::Recording;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedMap;
+use sim_core::kernel::{SortIndirect, SortedMap};
 use sim_core::model::details::ObjectKind;
 use sim_core::model::explanation::PlacementOutcome;
 use sim_core::model::spec::MountKind;
-use sim_core::model::{
-    Explanation, FactRecord, FileKind, NodeId, ServiceId, Task, TaskId, TaskSpec, TaskState,
-};
+use sim_core::model::{Explanation, FactRecord, FileKind, NodeId, ServiceId, Task, TaskId, TaskSpec, TaskState};
 
 use crate::analysis::task_ends::{TaskError, failed_start};
 use crate::wording::locale::Locale;

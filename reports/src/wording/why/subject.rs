@@ -1,10 +1,10 @@
 //! Finds the subject that a name refers to.
 use std::fmt;
 
-use sim_core::internal::{Event, EventRecord, Events};
+use sim_core::model::{Event, EventRecord, Fact, ObjectId, Subject, TaskId, TaskState, TrafficId};
+use sim_core::record::events::Events;
 use sim_core::kernel::SortedSet;
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{Fact, ObjectId, Subject, TaskId, TaskState, TrafficId};
 
 use super::{commands, quorum};
 use crate::Run;

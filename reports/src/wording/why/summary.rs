@@ -1,6 +1,6 @@
 //! The sentences with which an answer begins, the most important first.
 
-use sim_core::internal::measure::ServiceImpact;
+use sim_core::metrics::impact::ServiceImpact;
 use sim_core::kernel::SortedSet;
 use sim_core::model::{ServiceId, ServiceMode, Subject, TaskState};
 

@@ -1,5 +1,5 @@
 //! Why requests of a traffic source have failed or were late.
-use sim_core::internal::measure::ServiceImpact;
+use sim_core::metrics::impact::ServiceImpact;
 use sim_core::kernel::SimTime;
 use sim_core::model::{ObjectId, TrafficId};
 

@@ -1,5 +1,5 @@
 //! What the last update of a service did about tasks that failed, and why it did no more.
-use sim_core::internal::obstacles::UpdateOutcome;
+use sim_core::metrics::obstacles::UpdateOutcome;
 use sim_core::model::{Fact, FailureAction, ServiceId, TaskId, UpdateConfig, UpdateState};
 use sim_core::{Recording, UpdatePhase, UpdateWaits};
 

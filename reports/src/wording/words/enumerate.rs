@@ -1,7 +1,6 @@
 //! Lists of names in natural language: `web.1, web.4 to web.9 and 3 more`.
 
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedMap;
+use sim_core::kernel::{SortIndirect, SortedMap};
 
 use crate::say;
 use crate::wording::locale::Locale;

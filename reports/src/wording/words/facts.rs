@@ -1,13 +1,10 @@
 //! Gives each fact its detail. Docker's own messages become plain words where they are known.
 use sim_core::client::pretty;
-use sim_core::internal::{Event, Faults};
+use sim_core::model::{Event, ContainerEvent, Fact, FactRecord, HostId, Loss, RaftRole, SessionEvent, Subject, TaskId, TaskState, UpdateState};
+use sim_core::record::events::Faults;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::node::{CallFailure, NodeMessage};
 use sim_core::model::task::NonZeroExit;
-use sim_core::model::{
-    ContainerEvent, Fact, FactRecord, HostId, Loss, RaftRole, SessionEvent, Subject, TaskId, TaskState,
-    UpdateState,
-};
 
 use super::requests::requests_failed;
 use super::{availability, typed};

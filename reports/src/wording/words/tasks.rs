@@ -1,7 +1,7 @@
 //! Exact names of tasks. All tasks of a slot are called `web.2`; `web.2#3` is the third of them.
 use std::sync::OnceLock;
 
-use sim_core::internal::replica;
+use sim_core::record::restart_loops::replica;
 use sim_core::kernel::SortedMap;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::TaskId;

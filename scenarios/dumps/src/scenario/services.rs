@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use serde_json::{Map, Value, json};
-use sim_core::internal::{FailureScope, SortIndirect, TaskFlag};
-use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::model::initial_state::{FailureScope, TaskFlag};
+use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
 use sim_core::model::{Platform, Slot, TaskState};
 use stacks::api;
 

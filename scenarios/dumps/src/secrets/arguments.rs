@@ -1,7 +1,7 @@
 //! Conceals command lines. What stays readable tells which program runs and how a proxy is set up: the names of long
 //! flags, the programs of known images, and the outline of a shell script.
 use masking::credential_ends;
-use scenarios_core::known_images;
+use scenarios::known_images;
 
 use super::{HIDDEN, proxies};
 

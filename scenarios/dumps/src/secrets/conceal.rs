@@ -1,8 +1,8 @@
 //! Conceals the objects of a dump. A value of a variable, label or option becomes a digest unless a rule here names it.
 use std::collections::BTreeMap;
 
-use scenarios_core::known_images;
-use sim_core::internal::unix_path;
+use scenarios::known_images;
+use sim_core::model::unix_path;
 use sim_core::kernel::SortedSet;
 use sim_core::model::command::{STACK_IMAGE_LABEL, STACK_LABEL};
 

@@ -1,11 +1,9 @@
 //! The search around a scenario with controllers: single faults, then pairs, until the first one that breaks something.
 //!
 //! Each case starts the programs anew, so those that reach something new in a controller come first.
-use reports::internal::{
-    ControllerDefect, ControllerLog, InterruptKind, Tick, TickEnd, Untested, UntestedKind,
-};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SimTime, SortedMap, SortedSet};
+use reports::analysis::controllers::{ControllerDefect, ControllerLog, InterruptKind, Tick, TickEnd};
+use reports::analysis::untested::{Untested, UntestedKind};
+use sim_core::kernel::{SortIndirect, SimTime, SortedMap, SortedSet};
 
 use super::base::Base;
 use super::case::{Case, Outcome};

@@ -2,17 +2,18 @@
 use std::fmt;
 use std::sync::Arc;
 
-use reports::internal::{Untested, VerdictNotes};
-use scenarios_core::edit::{self, yaml};
-use scenarios_core::internal::work;
-use scenarios_core::runner::{self, RunOptions, RunOutcome, StateHashes, Verdict};
-use scenarios_core::sites::{SiteList, sites_of_cluster};
-use scenarios_core::{Cluster, Scenario, ScenarioErrors, When};
+use reports::analysis::untested::Untested;
+use reports::analysis::verdict_notes::VerdictNotes;
+use scenarios::edit::{self, yaml};
+use scenarios::budget::work;
+use scenarios::runner::{self, RunOptions, RunOutcome, StateHashes, Verdict};
+use scenarios::sites::{SiteList, sites_of_cluster};
+use scenarios::{Cluster, Scenario, ScenarioErrors, When};
 use serde_json::Value;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::ServiceId;
 use sim_core::record::Keep;
-use trials::internal::{DELAY_MAX, Goal, Trial, Unsettled};
+use trials::{DELAY_MAX, Goal, Trial, Unsettled};
 
 use super::case::{Case, ControllerOutcome, Outcome};
 use super::changes::Changes;

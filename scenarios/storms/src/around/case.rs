@@ -1,5 +1,5 @@
 //! A case of a search, and what its run has shown.
-use reports::internal::ControllerLog;
+use reports::analysis::controllers::ControllerLog;
 use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::model::setup::Stimulus;
 use sim_core::model::{Fact, FactRecord, Setup};

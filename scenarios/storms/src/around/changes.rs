@@ -1,12 +1,10 @@
 //! The changes that the commands and faults of a scenario lead to: Raft commits, and new states of tasks.
-use scenarios_core::runner::RunObserver;
+use scenarios::runner::RunObserver;
 use sim_core::View;
-use sim_core::internal::Faults;
+use sim_core::record::events::Faults;
 use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{
-    ContainerEvent, Fact, FactRecord, HostId, NodeId, ServiceId, Slot, Subject, TaskId, TaskState,
-};
+use sim_core::model::{ContainerEvent, Fact, FactRecord, HostId, NodeId, ServiceId, Slot, Subject, TaskId, TaskState};
 
 /// Whose crash follows a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,11 +1,11 @@
 //! What one case has exercised, read from the facts of its run: which steps took effect, what they hit, and which tasks ran.
-use reports::internal::{Untested, UntestedKind};
-use scenarios_core::Scenario;
-use scenarios_core::runner::RunObserver;
-use sim_core::internal::{FaultKind as RecordedFault, Faults};
+use reports::analysis::untested::{Untested, UntestedKind};
+use scenarios::Scenario;
+use scenarios::runner::RunObserver;
+use sim_core::model::{FaultKind as RecordedFault, CommandId, Fact, FactId, FactRecord, HostId, Place, ServiceMode};
+use sim_core::record::events::Faults;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{CommandId, Fact, FactId, FactRecord, HostId, Place, ServiceMode};
 
 use super::kinds::{FaultKind, StepKind};
 

@@ -1,9 +1,8 @@
 //! Starts cases from forks of one run, instead of reading their files and running them from time zero.
-use scenarios_core::cluster::Harness;
-use scenarios_core::internal::{PausedRun, can_fork};
-use scenarios_core::runner::RunObserver;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SimTime, SortedMap};
+use scenarios::cluster::Harness;
+use scenarios::runner::paused::{PausedRun, can_fork};
+use scenarios::runner::RunObserver;
+use sim_core::kernel::{SortIndirect, SimTime, SortedMap};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::FactRecord;
 use sim_core::model::setup::{Stimulus, TimelineEntry};

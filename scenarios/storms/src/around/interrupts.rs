@@ -1,10 +1,9 @@
 //! The faults that a search aims at controllers: at each of their requests, and shortly before their ticks.
-use reports::internal::{
-    ControllerLog, InterruptKind, Interruption, LoggedRequest, Tick, interruption_clause,
-};
+use reports::analysis::controllers::{ControllerLog, InterruptKind, Interruption, LoggedRequest, Tick};
+use reports::wording::controllers::interruption_clause;
 use reports::locale::Locale;
-use scenarios_core::When;
-use scenarios_core::internal::DeclaredController;
+use scenarios::When;
+use scenarios::controllers::DeclaredController;
 use serde_json::{Value, json};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::Stimulus;

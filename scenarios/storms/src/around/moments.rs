@@ -1,5 +1,5 @@
 //! The moments of a run at which a further fault can matter most.
-use scenarios_core::runner::RunObserver;
+use scenarios::runner::RunObserver;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, FactRecord, NodeState, TaskState, UpdateState};

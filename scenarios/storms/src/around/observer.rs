@@ -1,6 +1,6 @@
 //! What a search notes while a case runs.
 
-use scenarios_core::runner::{RunObserver, StateHashes};
+use scenarios::runner::{RunObserver, StateHashes};
 use sim_core::View;
 use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::metrics::ObjectIndex;

@@ -1,10 +1,10 @@
 //! What the scenario's own run says about when steps can begin, and what they can be aimed at.
 use std::ops::Range;
 
-use scenarios_core::runner::RunOutcome;
-use scenarios_core::zones;
-use sim_core::internal::{Faults, SortIndirect};
-use sim_core::kernel::{SimTime, SortedMap};
+use scenarios::runner::RunOutcome;
+use scenarios::zones;
+use sim_core::record::events::Faults;
+use sim_core::kernel::{SortIndirect, SimTime, SortedMap};
 use sim_core::metrics::keys;
 use sim_core::model::setup::SwarmPart;
 use sim_core::model::{Availability, Fact, HostId, NodeRole, ServiceId, ServiceMode, Setup, TaskState};

@@ -2,11 +2,10 @@
 use std::ops::Range;
 
 use reports::phrases::list;
-use scenarios_core::internal::AddedEntry;
-use scenarios_core::shell::quote;
+use scenarios::runner::paused::AddedEntry;
+use scenarios::shell::quote;
 use serde_json::{Map, Value, json};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
 
 use super::exercise::{PlannedStep, Target};
 use super::kinds::{CommandKind, FaultKind, StepKind as Kind, host_fault};

@@ -1,15 +1,14 @@
 //! What is expected if a file expects nothing: every service keeps a replica and its data, and recovers.
 use std::ops::Range;
 
-use reports::internal::Roles;
-use scenarios_core::profile::{Clue, Role, data_of};
-use scenarios_core::runner::RunOutcome;
+use reports::analysis::roles::Roles;
+use scenarios::profile::{Clue, Role, data_of};
+use scenarios::runner::RunOutcome;
 use serde_json::{Value, json};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{ContainerEvent, DataCertainty, Fact, ServiceId, ServiceMode, TaskState};
 use sim_core::record::Recording;
-use trials::internal::{Impact, impacts};
+use trials::{Impact, impacts};
 
 /// By how much another fault can lengthen an outage of the scenario itself, only because it shifts heartbeats.
 pub const JITTER: SimDuration = SimDuration::from_secs(3);

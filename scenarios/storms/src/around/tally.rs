@@ -3,7 +3,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use reports::counted;
-use reports::internal::{Untested, UntestedKind};
+use reports::analysis::untested::{Untested, UntestedKind};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 
 use super::exercise::{Ending, Exercise, Gap, ServiceUse, StepObserver};

@@ -1,5 +1,5 @@
 //! What a search around a scenario has not tested: the situations that no case has reached, and the parts of its file.
-use reports::internal::{Untested, UntestedKind};
+use reports::analysis::untested::{Untested, UntestedKind};
 use sim_core::kernel::SortedSet;
 
 use super::base::{Base, Properties};

@@ -1,5 +1,5 @@
 //! The processes of standalone containers: their start, their end, and their restart policy.
-use shell::internal::is_shell;
+use shell::is_shell;
 
 use super::{SimulatedCluster, wake_at};
 use crate::client::programs::{

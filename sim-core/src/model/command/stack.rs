@@ -63,7 +63,6 @@ pub struct StackDeploy {
     pub warnings: String,
 }
 
-#[doc(hidden)]
 impl StackDeploy {
     /// How its warnings end unless the user says whether the client is to wait.
     pub const IN_BACKGROUND: &str = "Since --detach=false was not specified, tasks will be created in the background.\nIn a future release, --detach=false will become the default.\n";

@@ -4,7 +4,7 @@
 //! with each combination of their exit codes. A result is only known if all of these runs agree.
 mod requests;
 
-use shell::internal::{Host, Stop, Stream, file_name, print};
+use shell::{Host, Stop, Stream, file_name, print};
 
 use super::shell::{Flow, Shell, unknown};
 use super::{Ending, Program, Window};

@@ -2,7 +2,7 @@
 //!
 //! They are computed in advance, without the start time, the host name and the environment. An end that depends on one of
 //! these is not known.
-use shell::internal::{Stop, file_name, is_shell};
+use shell::{Stop, file_name, is_shell};
 
 use super::shell::Shell;
 use super::{Ending, Program, Window};

@@ -1,7 +1,7 @@
 //! `ping`, in the words of BusyBox. No packet is simulated: addresses on the internet and all round-trip times are assumed.
 use std::net::Ipv4Addr;
 
-use shell::internal::print;
+use shell::print;
 
 use super::shell::{Flow, Shell, unknown};
 use super::tools::duration;

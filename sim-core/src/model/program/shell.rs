@@ -1,9 +1,7 @@
 //! Runs the command of a container on a clock of its own, and collects the lines that it prints.
 use std::collections::VecDeque;
 
-use shell::internal::{
-    Dialect, Execution, Host, Outcome, Problem, Round, Scope, Stop, Stream, Work, assignment,
-};
+use shell::{Dialect, Execution, Host, Outcome, Problem, Round, Scope, Stop, Stream, Work, assignment};
 
 use super::check::Probe;
 use super::{BYTES_PER_STEP, Ending, Printed, Program, Window};

@@ -1,7 +1,5 @@
 //! The small programs that nearly every image has.
-use shell::internal::{
-    Dialect, Scope, UTILITIES, apply, call, evaluate, file_name, in_subshell, is_shell, print,
-};
+use shell::{Dialect, Scope, UTILITIES, apply, call, evaluate, file_name, in_subshell, is_shell, print};
 
 use super::shell::{Flow, Shell, unknown};
 use crate::kernel::SimDuration;

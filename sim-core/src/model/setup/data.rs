@@ -1,5 +1,5 @@
 //! Where the program of an image keeps its data, and what it tolerates there (spec volumes 3).
-use shell::internal::{Call, file_name, is_shell, outline, script_at};
+use shell::{Call, file_name, is_shell, outline, script_at};
 
 use super::Exit;
 use crate::kernel::{SimDuration, StateDigest};

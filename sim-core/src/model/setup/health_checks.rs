@@ -1,7 +1,7 @@
 //! What decides whether the health check of a container passes: its command, or the description of its image.
 use std::cell::Cell;
 
-use shell::internal::file_name;
+use shell::file_name;
 
 use super::{ExistingService, Setup, image_name};
 use crate::model::program::check::{CheckCommand, CheckVerdict, PortState};

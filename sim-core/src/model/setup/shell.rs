@@ -95,7 +95,6 @@ pub struct SentRequest {
 }
 
 /// The prompt on a host, or in a container there.
-#[doc(hidden)]
 #[must_use]
 pub fn prompt(host: &str, container: Option<&str>) -> String {
     container.map_or_else(|| format!("{host}$ "), |container| format!("{container}@{host}# "))

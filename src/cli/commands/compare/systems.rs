@@ -5,10 +5,9 @@ use reports::{Table, Text, Tone, counted, on_one_line, plural};
 use scenarios::kubernetes::{self, Comparison, End, Measure, Metric, Value};
 use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::{Scenario, ScenarioOptions};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
 use sweeps::Spread;
-use sweeps::internal::UntestedRuns;
+use sweeps::untested::UntestedRuns;
 
 use super::super::{simulate, stack_for_both, take_cluster_values};
 use crate::arguments::CompareArguments;

@@ -3,7 +3,7 @@ use std::process::{Child, Command, Output, Stdio};
 use std::time::Duration;
 use std::{fmt, io};
 
-use scenarios::dump::internal::Unread;
+use dumps::unread::Unread;
 use scenarios::limits;
 
 use super::failure::Failure;

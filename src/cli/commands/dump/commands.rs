@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use indicatif::ProgressBar;
-use scenarios::dump::DumpFile;
+use dumps::DumpFile;
 use scenarios::limits::{self, Budget};
 use serde_json::Value;
 

@@ -1,5 +1,5 @@
 //! Why a request or a docker command has not returned its part of a cluster.
-use scenarios::dump::internal::Unread;
+use dumps::unread::Unread;
 use scenarios::limits::Exceeded;
 
 use crate::failure::CliError;

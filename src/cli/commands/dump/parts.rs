@@ -1,5 +1,5 @@
 //! The parts of a cluster, and the two ways to ask for each.
-use scenarios::dump::internal::Part;
+use dumps::unread::Part;
 use serde_json::Value;
 
 use super::client::Read;

@@ -6,8 +6,11 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use indicatif::ProgressBar;
-use scenarios::dump::internal::{ErrorClass, LocalEngine, Part, Unread, histories, note_unread};
-use scenarios::dump::{Dump, DumpFile};
+use dumps::errors::ErrorClass;
+use dumps::engine::LocalEngine;
+use dumps::unread::{Part, Unread, note_unread};
+use dumps::history::histories;
+use dumps::{Dump, DumpFile};
 use scenarios::limits::{self, Budget};
 use serde_json::{Value, json};
 

@@ -3,15 +3,15 @@ use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use levels::internal::Level;
+use levels::Level;
 use rayon::iter::Either;
 use rayon::prelude::*;
 use reports::locale::Locale;
 use reports::{Table, Text, Tone, say};
-use scenarios::missions::{Check, CheckResult, Mission, RUNS, Report, course};
+use missions::{Check, CheckResult, Mission, RUNS, Report, course};
 use scenarios::{limits, text_of};
 use serde_json::{Value, json};
-use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortIndirect;
 
 use super::level::class::{self as programs, MarkedProgram, level_in};
 use super::prose;

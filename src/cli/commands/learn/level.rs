@@ -3,7 +3,7 @@ pub(super) mod class;
 mod failure;
 mod program;
 
-use levels::internal::{CASES, Comparison, Language, Level, LevelTexts, Verdict};
+use levels::{CASES, Comparison, Language, Level, LevelTexts, Verdict};
 use reports::locale::Locale;
 use reports::{Table, Text, Tone, say};
 

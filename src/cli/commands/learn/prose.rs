@@ -1,5 +1,5 @@
 //! The texts of missions in a terminal.
-use reports::internal::wrapped;
+use reports::wording::text::wrapped;
 use reports::{Text, Tone};
 
 use crate::output;

@@ -2,7 +2,7 @@
 use std::path::Path;
 
 use reports::CHARTS;
-use reports::internal::HARM_CHART;
+use reports::formats::charts::HARM_CHART;
 
 use super::tables;
 use crate::failure::CliError;

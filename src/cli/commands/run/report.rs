@@ -1,8 +1,9 @@
 //! The files of `--report`.
-use reports::internal::{
-    ErrorBudget, HARM_CHART, Part, Report, RunAnswer, Section, Topic, harm_chart, needed_lookback,
-    report_for_page, write_open_metrics_from,
-};
+use reports::formats::charts::{ErrorBudget, HARM_CHART, harm_chart};
+use reports::formats::document::report::{Part, Report, Section, Topic};
+use reports::analysis::answer::RunAnswer;
+use reports::formats::open_metrics::{needed_lookback, write_open_metrics_from};
+use reports::formats::report::report_for_page;
 use reports::locale::Locale;
 use reports::{CHARTS, PageView, Run, say, write_metrics_csv, write_metrics_json};
 use scenarios::runner::{self, RunOptions, RunOutcome};
@@ -82,9 +83,9 @@ pub(super) fn write_files(
     document.sections.push(Section::new(Topic::Charts, charts));
 
     // The page may compress its data, where the writer cannot see a secret.
-    secrets::allow(viewer::internal::PAGE);
+    secrets::allow(viewer::PAGE);
     transaction
-        .write(folder.output(PAGE), &viewer::internal::page_with_report(&document, &secrets::mask(data)))
+        .write(folder.output(PAGE), &viewer::page_with_report(&document, &secrets::mask(data)))
 }
 
 /// What the objectives for the whole run allow each service.
@@ -127,7 +128,7 @@ pub(super) fn page_data(
     let (run, comparison) = (answer.run(), extras.comparison.as_ref());
     let mut data = |answer: &RunAnswer<'_>, view| {
         steps.next("preparing the replay", || {
-            let mut data = reports::internal::page_data(answer, view, locale);
+            let mut data = reports::formats::page::page_data(answer, view, locale);
             if let Some(comparison) = comparison {
                 data = data.with("kubernetes", comparison.page_json());
             }
@@ -144,7 +145,7 @@ pub(super) fn page_data(
     let mut tallies = longer.recording.tallies.iter().zip(&run.recording.tallies);
     let has_same_requests = tallies.all(|(longer, planned)| longer.total() == planned.total());
     // Only those that it advises have had all their runs.
-    let advised = extras.remedies.iter().zip(reports::internal::is_advised(run, &extras.remedies));
+    let advised = extras.remedies.iter().zip(reports::analysis::losses::is_advised(run, &extras.remedies));
     let advised = advised.filter(|(_, is_advised)| *is_advised && has_same_requests);
     let remedies: Vec<_> = advised.map(|(remedy, _)| remedy.clone()).collect();
     let longer = Run { recording: &longer.recording, view: longer.simulation.view(), ..*run };

@@ -1,6 +1,9 @@
 //! The short form of `run`, and the command with which it offers to ask about the same run.
 use reports::Text;
-use reports::internal::{ReportStyle, RunAnswer, ShortForm, short_report, time_as_written};
+use reports::wording::text::ReportStyle;
+use reports::analysis::answer::RunAnswer;
+use reports::formats::answer::{ShortForm, short_report};
+use reports::wording::time::time_as_written;
 use scenarios::edit::ties_name;
 
 use crate::arguments::{RunArguments, Selection};

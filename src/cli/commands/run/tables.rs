@@ -2,7 +2,7 @@
 use std::io::{self, Write};
 use std::path::Path;
 
-use reports::internal::{DataTable, TABLES_JSON_HEADER, data_tables, write_tables_json};
+use reports::formats::data_tables::{DataTable, TABLES_JSON_HEADER, data_tables, write_tables_json};
 use sim_core::Recording;
 
 use super::folder::ReportFolder;

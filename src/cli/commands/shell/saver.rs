@@ -8,7 +8,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use scenarios::lab::Lab;
-use scenarios::lab::internal::{Draft, Progress};
+use scenarios::lab::draft::{Draft, Progress};
 use scenarios::limits;
 use sim_core::kernel::SimTime;
 

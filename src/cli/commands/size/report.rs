@@ -6,7 +6,8 @@ use scenarios::known_images;
 use serde_json::{Value, json};
 use sim_core::model::ServiceSpec;
 use sim_core::model::constraint::Operator;
-use sweeps::internal::{Attempt, UpdateEnd};
+use sweeps::size::attempt::Attempt;
+use sweeps::size::updates::UpdateEnd;
 use sweeps::{Availability, Shortfall, Sizing};
 
 use super::{Search, capacity};

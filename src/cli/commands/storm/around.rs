@@ -4,14 +4,12 @@ use std::sync::Arc;
 
 use indicatif::ProgressBar;
 use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
-use reports::internal::ControllerDefect;
-use scenarios::internal::{Share, has_controllers};
-use scenarios::storm::internal::{
-    Base, Bounds, CONTROLLER_RUNS, Case, CaseFork, Changes, CommandKind, CrashPoints, FaultKind, Forks,
-    Outcome, Properties, RECOVERY_TICKS, Report, search, search_controllers, untested,
-};
+use reports::analysis::controllers::ControllerDefect;
+use scenarios::budget::Share;
+use scenarios::controllers::has_controllers;
+use storms::around::{Base, Bounds, CONTROLLER_RUNS, Case, CaseFork, Changes, CommandKind, CrashPoints, FaultKind, Forks, Outcome, Properties, RECOVERY_TICKS, Report, search, search_controllers, untested};
 use scenarios::{Scenario, ScenarioOptions, zones};
-use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortIndirect;
 
 use super::super::{scenario_folder, simulate};
 use super::finding::Findings;
@@ -57,7 +55,7 @@ pub(super) fn run(
     let scenario = source.parse(&ScenarioOptions::default())?;
     programs.check_used([&scenario])?;
     check_controllers(&scenario, &source.label, arguments)?;
-    if reports::internal::is_long_run(&scenario.setup) {
+    if reports::analysis::run::is_long_run(&scenario.setup) {
         let problem =
             format!("{} is a long run, and a search would repeat it hundreds of times", source.label);
         let help =

@@ -1,20 +1,19 @@
 //! What a case of `swarm-sim storm FILE` breaks, and why.
 use std::cmp::Reverse;
 
-use plans::internal::shortened;
+use plans::words::shortened;
 use reports::locale::Locale;
 use reports::phrases::{joined, list};
 use reports::{counted, plural, why};
-use scenarios::internal::run_for_unmet;
+use scenarios::runner::progress::run_for_unmet;
 use scenarios::reporting::finished_run;
 use scenarios::runner::{self, RunOptions, RunOutcome, StateHashes};
-use scenarios::storm::internal::{Base, Case, Need, Report};
+use storms::around::{Base, Case, Need, Report};
 use scenarios::{ExpectationSubject, ExtendedCondition, NodeCondition, Scenario};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
 use sim_core::model::Fact;
 use sim_core::record::Keep;
-use trials::internal::{Recovery, whole_seconds};
+use trials::{Recovery, whole_seconds};
 
 use super::super::describe;
 use super::sites::{SiteOutage, scenario_with_sites};

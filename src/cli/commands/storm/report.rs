@@ -4,19 +4,17 @@ mod moments;
 use std::path::PathBuf;
 
 use reports::document::{Block, Language};
-use reports::internal::{
-    CONTROLLER_LINES_MAX, SITES_MAX, UNTESTED_MAX, Untested, UntestedKind, controllers_json, controllers_text,
-};
+use reports::formats::controllers::{CONTROLLER_LINES_MAX, controllers_json, controllers_text};
+use reports::wording::sites::SITES_MAX;
+use reports::formats::untested::UNTESTED_MAX;
+use reports::analysis::untested::{Untested, UntestedKind};
 use reports::locale::Locale;
 use reports::phrases::list;
 use reports::{Tone, counted, on_one_line, plural};
-use scenarios::storm::internal::{
-    Base, ControllerReport, Exercised, Found, Need, RECOVERY_TICKS, Report, Window, coverage, noun,
-    overlooks_zones,
-};
+use storms::around::{Base, ControllerReport, Exercised, Found, Need, RECOVERY_TICKS, Report, Window, coverage, noun, overlooks_zones};
 use serde_json::{Value, json};
 use sim_core::kernel::SortedSet;
-use trials::internal::whole_seconds;
+use trials::whole_seconds;
 
 use super::super::capacity;
 use super::finding::{Finding, Findings, ServiceFailure};

@@ -1,9 +1,9 @@
 //! Which sites the faults of a case take down.
-use reports::internal::{SiteCost, SiteImpact, SiteMeter, SiteObstacle};
+use reports::analysis::sites::availability::{SiteCost, SiteImpact, SiteMeter, SiteObstacle};
 use reports::phrases::list;
 use scenarios::Scenario;
 use scenarios::runner::RunOutcome;
-use scenarios::storm::internal::{Base, Case, JITTER, STEADY_TIME};
+use storms::around::{Base, Case, JITTER, STEADY_TIME};
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 
 /// A site that is down for longer than without the added faults.

@@ -3,9 +3,9 @@ use std::fs::{self, File};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use reports::internal::is_report_page;
+use reports::formats::document::report::is_report_page;
 use scenarios::limits;
-use sweeps::internal::report_page;
+use sweeps::page::report_page;
 use sweeps::{Results, Runner, Summary, Sweep, SweepError, arrow, csv, distribution, heat_map, parquet};
 
 use super::shards;

@@ -9,8 +9,7 @@ use std::fmt;
 use std::path::Path;
 
 use scenarios::{Scenario, limits};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedMap;
+use sim_core::kernel::{SortIndirect, SortedMap};
 
 use crate::failure::CliError;
 use crate::files::{Transaction, read_regular};

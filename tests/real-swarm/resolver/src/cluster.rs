@@ -1,6 +1,6 @@
 //! The hosts and the settings of the swarm.
 use serde_json::{Value, json};
-use sim_core::internal::InitialState;
+use sim_core::model::initial_state::InitialState;
 use sim_core::model::setup::{Extensions, HostSetup, Initial, PlacementStrategy, Settings, Start, SwarmPart};
 use sim_core::model::{GenericResource, Setup};
 

@@ -1,14 +1,11 @@
 //! The docker commands of the timeline, and what the rig has to prepare for them.
 use std::collections::{BTreeMap, BTreeSet};
 
-use scenarios_core::internal::{EntryKind, WrittenEntry};
-use scenarios_core::{Scenario, edit};
+use scenarios::entries::{EntryKind, WrittenEntry};
+use scenarios::{Scenario, edit};
 use serde_json::{Value, json};
-use sim_core::internal::local::LocalCommand;
-use sim_core::model::command::{
-    ClientWait, ExtendedCommand, NetworkCommand, NodeCommand, ServiceCommand, SpecChange, StackCommand,
-    SwarmCommand, VolumeCommand,
-};
+use sim_core::model::standalone::LocalCommand;
+use sim_core::model::command::{ClientWait, ExtendedCommand, NetworkCommand, NodeCommand, ServiceCommand, SpecChange, StackCommand, SwarmCommand, VolumeCommand};
 use sim_core::model::setup::{ClientCommand, Stimulus};
 use sim_core::model::spec::{Mount, MountKind};
 use sim_core::model::{CommandId, ContainerSpec, DockerCommand, HostId, Labels, Setup, TaskSpec};

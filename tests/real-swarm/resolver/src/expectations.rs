@@ -1,5 +1,5 @@
 //! The expectations, each as a time, a subject and conditions on named values.
-use scenarios_core::{
+use scenarios::{
     Bounds, ClusterCondition, CommandOutcome, DataCondition, Expectation, ExpectationSubject,
     ExtendedCondition, ManagerCondition, NodeCondition, Replica, ServiceCondition, TaskCondition, When,
 };

@@ -1,12 +1,11 @@
 //! The faults and repairs of the timeline, with hosts in place of zones.
-use scenarios_core::internal::{LEADER, Outage};
+use scenarios::fault_plan::leader::LEADER;
+use scenarios::fault_plan::Outage;
 use serde_json::{Value, json};
-use sim_core::internal::{FaultKind, fault_of};
+use sim_core::model::{FaultKind, ContainerAction, Firewall, HostId, LogOnFullDisk, Packets, Place, RegistryState, Setup};
+use sim_core::compat::notes::fault_of;
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::{Stimulus, SwarmPart};
-use sim_core::model::{
-    ContainerAction, Firewall, HostId, LogOnFullDisk, Packets, Place, RegistryState, Setup,
-};
 
 use crate::{Refusals, instant, seconds};
 

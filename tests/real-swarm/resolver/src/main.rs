@@ -13,8 +13,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::process::ExitCode;
 
-use scenarios_core::internal::{DeclaredController, take_faults_of_leader};
-use scenarios_core::{Scenario, ScenarioOptions, text_of};
+use scenarios::controllers::DeclaredController;
+use scenarios::generated::take_faults_of_leader;
+use scenarios::{Scenario, ScenarioOptions, text_of};
 use serde_json::{Value, json};
 use sim_core::kernel::{SimDuration, SimTime};
 use stacks::{Client, FileError};

@@ -14,7 +14,7 @@ fn resolve(name: &str) -> Output {
 
 #[test]
 fn each_scenario_of_the_library_has_a_script() {
-    for name in effort::named(scenarios_core::library::short_runs()) {
+    for name in effort::named(scenarios::library::short_runs()) {
         let output = resolve(&format!("{name}.yaml"));
         let script: Value = serde_json::from_slice(&output.stdout).expect("the resolver prints JSON");
         assert_eq!(script["name"], name);

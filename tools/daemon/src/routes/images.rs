@@ -2,7 +2,7 @@
 use docker_commands::shell::quote;
 use serde_json::{Value, json};
 use sim_core::client::with_digest;
-use sim_core::internal::local::{HostImage, tagged};
+use sim_core::model::setup::{HostImage, tagged};
 
 use super::pending::Success;
 use super::{Call, Engine, Reply, objects, with_force};

@@ -3,7 +3,7 @@ use docker_api::{ContainerBehaviour, ContainerCreateRequest};
 use docker_commands::shell::quote;
 use scenarios::cluster::SimDuration;
 use scenarios::lab;
-use sim_core::internal::local::Phase;
+use sim_core::model::standalone::Phase;
 use sim_core::model::{HostId, TaskId};
 
 use super::pending::{AT_ONCE, Success, exit_status};

@@ -1,10 +1,10 @@
 //! Recordings of a whole session. A session can last for ever, so it records no time series and forgets what was removed long
 //! ago. Whoever asks for those gets them from a replay, which is dropped afterwards.
 use reports::Run;
-use reports::internal::series_width;
+use reports::formats::data_tables::series_width;
 use scenarios::cluster::{Cluster, SimDuration};
 use sim_core::Recording;
-use sim_core::internal::measure::{SeriesOptions, StepError};
+use sim_core::metrics::time_series::{SeriesOptions, StepError};
 use sim_core::record::Keep;
 
 use super::SessionState;

@@ -1,9 +1,9 @@
 //! What does not work although nothing has happened.
 use reports::plural;
 use serde_json::json;
-use sim_core::internal::SortIndirect;
-use sim_core::internal::obstacles::{Breakdown, ObstacleKind};
-use sim_core::kernel::SortedSet;
+use sim_core::kernel::{SortIndirect, SortedSet};
+use sim_core::metrics::obstacles::Breakdown;
+use sim_core::model::obstacle::ObstacleKind;
 
 use super::dead::{Symptom, TaskFailure};
 use super::model::{Model, Site};

@@ -1,8 +1,9 @@
 //! Reads from the record of a trial why a service has suffered, and maps that to the codes of risks.
 use std::ops::Range;
 
-use sim_core::internal::SortIndirect;
-use sim_core::internal::obstacles::{Breakdown, Gap, Obstacle, ObstacleKind, ObstacleTime, UpdateReaction};
+use sim_core::kernel::SortIndirect;
+use sim_core::metrics::obstacles::{Breakdown, Gap, ObstacleTime, UpdateReaction};
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::model::{Failure, FailureCause, ServiceId};
 
 use super::events::Event;

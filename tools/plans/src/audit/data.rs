@@ -1,5 +1,5 @@
 //! Judges the notes of a run about the data of a service.
-use reports::internal::MountUse;
+use reports::analysis::mounts::MountUse;
 use sim_core::DataNote;
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::{DataCertainty, DataEvent, Storage};

@@ -3,11 +3,11 @@ use std::sync::Arc;
 
 use scenarios::Cluster;
 
-use sim_core::internal::{LOOP_LENGTH_MIN, RestartLoop};
+use sim_core::record::restart_loops::{LOOP_LENGTH_MIN, RestartLoop};
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::{ServiceId, Setup, TaskState};
 use sim_core::record::Keep;
-use trials::internal::start_cluster;
+use trials::start_cluster;
 
 use crate::findings::causes;
 use crate::specs::{end_of_loop, restart_delay};

@@ -1,6 +1,5 @@
 //! Hosts whose tasks differ only in their names. If the loss or the drain of one does no harm, the others are not tried.
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedMap;
+use sim_core::kernel::{SortIndirect, SortedMap};
 use sim_core::model::{Availability, Labels};
 
 use super::Trials;

@@ -1,11 +1,10 @@
 //! What an audit lets happen to a cluster.
-use scenarios::internal::Share;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SortedMap, SortedSet};
+use scenarios::budget::Share;
+use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
 use sim_core::model::image::ImageReference;
 use sim_core::model::setup::image_name;
 use sim_core::model::{Availability, ServiceMode};
-use trials::internal::Action;
+use trials::Action;
 
 use super::model::{Host, Model, Service};
 use super::trial::RATE;

@@ -1,11 +1,10 @@
 //! Tries the remedy of a row: against the events of the row, and against all that can harm the data of its services.
-use reports::internal::Impact;
-use scenarios::advice::internal::{Measurement, Verdict, confirm};
+use reports::analysis::impact::Impact;
+use advice::search::{Measurement, Verdict, confirm};
 use scenarios::cluster::secs;
 use scenarios::shell::quote;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedSet;
-use trials::internal::{Action, Base};
+use sim_core::kernel::{SortIndirect, SortedSet};
+use trials::{Action, Base};
 
 use super::Trials;
 use super::data::data_harm;

@@ -1,20 +1,19 @@
 //! The cluster when it has settled, and what an audit knows about its hosts, services and users.
 use std::sync::Arc;
 
-use reports::internal::progress::{self, Unit};
+use reports::progress::{self, Unit};
 use scenarios::Cluster;
 use scenarios::cluster::secs;
 use scenarios::known_images::ImagesFile;
 use scenarios::profile::{Clue, Data, Profiles, Role};
 use scenarios::sites::{Importance, SiteModel, label_proxy};
-use sim_core::internal::SortIndirect;
-use sim_core::internal::obstacles::ObstacleTime;
-use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::metrics::obstacles::ObstacleTime;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{HostSetup, SecondWriter, SwarmPart};
 use sim_core::model::{Availability, HostId, Labels, NodeState, ServiceId, Setup, TaskState};
 use sim_core::record::Keep;
-use trials::internal::{Base, bring_up, remaining_obstacles, serving_replicas, start_cluster};
+use trials::{Base, bring_up, remaining_obstacles, serving_replicas, start_cluster};
 
 use super::dead::{self, LongRun, Symptom, TaskFailure};
 use super::seeds::SeededBases;

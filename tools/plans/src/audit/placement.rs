@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use scenarios::Cluster;
 use scenarios::cluster::Harness;
-use scenarios::dump::{DumpedService, DumpedTask};
+use dumps::{DumpedService, DumpedTask};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::{HostId, Service, ServiceMode, Setup, TaskState};

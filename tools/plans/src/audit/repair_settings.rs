@@ -1,8 +1,8 @@
 //! The settings with which the table of repairs answers the obstacle of a case.
-use scenarios::advice::internal::repairs_for;
-use scenarios::advice::{ServiceOption, SettingValue};
+use advice::repairs::repairs_for;
+use advice::{ServiceOption, SettingValue};
 use scenarios::shell::quote;
-use sim_core::internal::obstacles::UpdateReaction;
+use sim_core::metrics::obstacles::UpdateReaction;
 
 use super::harm::{Case, Cause};
 use super::model::Model;

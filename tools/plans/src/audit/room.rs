@@ -1,9 +1,9 @@
 //! Finds the services whose next task has no node: as the cluster is, and after a fix that takes up room.
 use scenarios::Cluster;
-use sim_core::internal::obstacles::Obstacle;
+use sim_core::model::obstacle::Obstacle;
 use sim_core::kernel::SortedSet;
 use sim_core::model::TaskState;
-use trials::internal::{Action, Base};
+use trials::{Action, Base};
 
 use super::Trials;
 use super::events::{Event, Kind};

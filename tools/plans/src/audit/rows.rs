@@ -1,10 +1,9 @@
 //! Merges cases with one cause into rows, tries a remedy for each, and ranks them.
 use std::cmp::Reverse;
 
-use scenarios::internal::Meter;
+use scenarios::budget::Meter;
 use scenarios::profile::Data;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
 use sim_core::model::constraint;
 
 use super::events::{Event, Kind};

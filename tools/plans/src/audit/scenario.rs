@@ -2,7 +2,7 @@
 use scenarios::edit::yaml;
 use serde_json::{Value, json};
 use sim_core::kernel::SimTime;
-use trials::internal::Action;
+use trials::Action;
 
 use super::events::bad_image;
 use super::harm::{Case, Harm, Proof};

@@ -9,7 +9,7 @@ use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::setup::Ties;
 use sim_core::model::{Setup, TaskState};
 use sim_core::record::Keep;
-use trials::internal::{Base, start_cluster};
+use trials::{Base, start_cluster};
 
 use super::Trials;
 use super::cause::Evidence;

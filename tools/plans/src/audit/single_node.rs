@@ -1,5 +1,5 @@
 //! Which risks of an assumed cluster the same stacks do not have on a single node.
-use scenarios::internal::Meter;
+use scenarios::budget::Meter;
 use sim_core::kernel::SortedSet;
 use sim_core::model::ServiceMode;
 

@@ -1,7 +1,7 @@
 //! Deploys stack files to an assumed cluster, and describes the result as a dump would.
 use std::sync::Arc;
 
-use scenarios::dump::DumpedService;
+use dumps::DumpedService;
 use scenarios::known_images;
 use scenarios::profile::Statements;
 use scenarios::sites::SiteHints;

@@ -2,18 +2,17 @@
 //! shows exactly what was tried.
 use std::sync::Arc;
 
-use scenarios::dump::internal::LocalEngine;
-use scenarios::dump::{Dump, DumpedNode, DumpedService, DumpedTask, Values};
+use dumps::engine::LocalEngine;
+use dumps::{Dump, DumpedNode, DumpedService, DumpedTask, Values};
 use scenarios::edit::yaml;
-use scenarios::internal::Meter;
+use scenarios::budget::Meter;
 use scenarios::known_images::{self, ImagesFile};
 use scenarios::profile::Statements;
 use scenarios::sites::SiteHints;
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Map, Value, json};
-use sim_core::internal::SortIndirect;
-use sim_core::internal::{find_by_image, has_image_key};
-use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
+use sim_core::kernel::{SortIndirect, SimDuration, SortedMap, SortedSet};
+use sim_core::model::setup::by_image::{find_by_image, has_image_key};
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::setup::image_name;
 use sim_core::model::{ServiceSpec, Setup, TaskState};

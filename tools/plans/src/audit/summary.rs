@@ -2,8 +2,8 @@
 mod caveats;
 
 use reports::{counted, plural};
-use scenarios::dump::internal::node_names;
-use sim_core::internal::obstacles::UpdateOutcome;
+use dumps::objects::node_names;
+use sim_core::metrics::obstacles::UpdateOutcome;
 use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
 use sim_core::model::ServiceMode;
 

@@ -1,6 +1,5 @@
 //! Tries the fixes of all rows together, so that an audit of the fixed cluster takes none of them back.
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedMap;
+use sim_core::kernel::{SortIndirect, SortedMap};
 
 use super::Trials;
 use super::events::Event;

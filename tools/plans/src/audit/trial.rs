@@ -3,18 +3,16 @@ use std::ops::Range;
 
 use scenarios::Cluster;
 use scenarios::cluster::{millis, secs};
-use scenarios::internal::work;
+use scenarios::budget::work;
 use sim_core::Store;
-use sim_core::internal::SortIndirect;
-use sim_core::internal::measure::user_outages;
-use sim_core::internal::obstacles::{ObstacleKind, Obstacles, UpdateOutcome, UpdateRecord};
-use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::metrics::impact::user_outages;
+use sim_core::model::obstacle::ObstacleKind;
+use sim_core::metrics::obstacles::{Obstacles, UpdateOutcome, UpdateRecord};
 use sim_core::model::setup::{EntryCheck, Origin};
 use sim_core::model::{Availability, ServiceId, TaskState, TrafficId};
 use sim_core::traffic::Counts;
-use trials::internal::{
-    Action, Base, FINAL_WINDOW, Impact, LONG_PATIENCE, PATIENCE, Trial, Users, through_nodes,
-};
+use trials::{Action, Base, FINAL_WINDOW, Impact, LONG_PATIENCE, PATIENCE, Trial, Users, through_nodes};
 
 use super::events::{Event, Kind};
 use super::model::Model;

@@ -4,7 +4,7 @@ mod fixes;
 mod tests;
 mod uncounted;
 
-use scenarios::dump::Dump;
+use dumps::Dump;
 use scenarios::edit::yaml;
 use scenarios::shell::quote;
 use scenarios::sites::{Site, SiteModel};

@@ -2,13 +2,15 @@
 use std::time::Duration;
 
 use reports::WritableMount;
-use reports::internal::Withheld;
-use scenarios::advice::DataRisk;
-use scenarios::advice::internal::{Situation, withheld};
-use scenarios::dump::internal::{
-    Condition, LocalEngine, Pasted, ReplicaHistory, ServiceHistory, TaskRecord, adjustments, histories, time,
-};
-use scenarios::dump::{Dump, DumpedNode};
+use reports::analysis::profile::Withheld;
+use advice::DataRisk;
+use advice::safety::{Situation, withheld};
+use dumps::history::{Condition, ReplicaHistory, ServiceHistory, TaskRecord, histories};
+use dumps::engine::LocalEngine;
+use dumps::pasted::Pasted;
+use dumps::adjust::adjustments;
+use dumps::objects::time;
+use dumps::{Dump, DumpedNode};
 use scenarios::profile::{Clue, Profile, Role};
 use scenarios::sites::calls::{self, Call};
 use sim_core::kernel::{SortedMap, SortedSet};

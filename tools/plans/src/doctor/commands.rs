@@ -1,6 +1,6 @@
 //! The docker commands of repairs.
-use scenarios::dump::internal::ServiceHistory;
-use sim_core::internal::is_hostname;
+use dumps::history::ServiceHistory;
+use sim_core::model::initial_state::is_hostname;
 
 use super::case::Case;
 use crate::specs::starts_first;

@@ -1,15 +1,15 @@
 //! The simulated copy of a dumped cluster.
 use std::sync::Arc;
 
-use scenarios::dump::internal::node_names;
-use scenarios::dump::{Dump, Values};
+use dumps::objects::node_names;
+use dumps::{Dump, Values};
 use scenarios::profile::Profiles;
 use scenarios::{Cluster, Scenario, ScenarioOptions, known_images};
 use sim_core::Keep;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::Ties;
 use sim_core::model::{HostId, Service, Setup, constraint};
-use trials::internal::{Base, start_cluster};
+use trials::{Base, start_cluster};
 
 use crate::specs::{existing, existing_and_older};
 

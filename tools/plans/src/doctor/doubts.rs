@@ -1,5 +1,7 @@
 //! What a trial on the copy takes for granted, although the dump gives reason to doubt it.
-use scenarios::dump::internal::{Condition, ErrorClass, ServiceHistory, TaskRecord, time};
+use dumps::history::{Condition, ServiceHistory, TaskRecord};
+use dumps::errors::ErrorClass;
+use dumps::objects::time;
 use sim_core::model::TaskState;
 use sim_core::model::setup::SecondWriter;
 

@@ -1,9 +1,9 @@
 //! A row before its repairs are tried.
 use reports::locale::Locale;
-use scenarios::advice::internal::repairs_for;
-use scenarios::dump::internal::ErrorClass;
+use advice::repairs::repairs_for;
+use dumps::errors::ErrorClass;
 use scenarios::sites::Route;
-use sim_core::internal::obstacles::Obstacle;
+use sim_core::model::obstacle::Obstacle;
 use sim_core::model::Setup;
 
 use super::{Cause, Diagnosis, Repair, Topic, shell};

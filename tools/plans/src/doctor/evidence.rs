@@ -1,7 +1,8 @@
 //! The history of a cluster by node and time, for what shows only across tasks.
 use std::time::Duration;
 
-use scenarios::dump::internal::{ErrorClass, ServiceHistory, TaskRecord};
+use dumps::errors::ErrorClass;
+use dumps::history::{ServiceHistory, TaskRecord};
 use sim_core::kernel::{SortedMap, SortedSet};
 
 use super::case::Case;

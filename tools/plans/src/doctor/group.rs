@@ -1,5 +1,5 @@
 //! Replicas that have one trouble for one reason.
-use scenarios::dump::internal::{Condition, ReplicaHistory, ServiceHistory, TaskRecord};
+use dumps::history::{Condition, ReplicaHistory, ServiceHistory, TaskRecord};
 use sim_core::kernel::SortedSet;
 use sim_core::model::image::ImageReference;
 

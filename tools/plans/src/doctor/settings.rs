@@ -1,12 +1,13 @@
 //! Repairs that change a setting. The table of [`repairs_for`] chooses the settings and their values, and this file the words.
 use std::sync::Arc;
 
-use scenarios::advice::internal::{Evidence, repairs_for};
-use scenarios::advice::{self, Rule, ServiceOption};
+use advice::evidence::Evidence;
+use advice::repairs::repairs_for;
+use advice::{self, Rule, ServiceOption};
 use scenarios::cluster::secs;
-use scenarios::dump::internal::ServiceHistory;
-use sim_core::internal::image_key;
-use sim_core::internal::obstacles::{Obstacle, ObstacleKind};
+use dumps::history::ServiceHistory;
+use sim_core::model::setup::by_image::image_key;
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::model::Setup;
 use sim_core::model::command::{ClientWait, ResolveImage, StackDeploy};
 

@@ -1,7 +1,7 @@
 //! Gives the recorded problems of a simulated service the codes of `doctor`, for the key `diagnoses` in the JSON of `why`.
-use reports::internal::{Problem, ProblemKind};
-use scenarios::dump::internal::ErrorClass;
-use sim_core::internal::obstacles::{Obstacle, PlacementFilter, Rejection};
+use reports::wording::why::{Problem, ProblemKind};
+use dumps::errors::ErrorClass;
+use sim_core::model::obstacle::{Obstacle, PlacementFilter, Rejection};
 use sim_core::model::{DataState, NeedReaction};
 
 use super::{Cause, Diagnosis, Topic};

@@ -3,15 +3,17 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use reports::plural;
 use scenarios::Cluster;
-use scenarios::advice::internal::is_harm;
+use advice::data_notes::is_harm;
 use scenarios::cluster::secs;
-use scenarios::dump::internal::{Condition, ServiceHistory, TaskRecord, node_names, with_node_reference};
+use dumps::history::{Condition, ServiceHistory, TaskRecord};
+use dumps::objects::node_names;
+use dumps::scenario::with_node_reference;
 use scenarios::shell::quote;
 use scenarios::sites::Route;
-use sim_core::internal::SetOperations;
+use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::{DataCertainty, Service, ServiceId, Setup, TaskState, UpdateOrder, UpdateState};
-use trials::internal::{Action, Goal, STABLE_PERIOD, Trial, through_nodes};
+use trials::{Action, Goal, STABLE_PERIOD, Trial, through_nodes};
 
 use super::case::Case;
 use super::copy::{self, allowed_hosts};
@@ -448,8 +450,8 @@ fn where_data_is<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> String {
 
 #[cfg(test)]
 mod tests {
-    use scenarios::dump::DumpFile;
-    use scenarios::dump::internal::read_with_engine;
+    use dumps::DumpFile;
+    use dumps::read::read_with_engine;
 
     use super::*;
 

@@ -1,5 +1,7 @@
 //! The errors whose reason `doctor` does not know. An operator's terminal gets them in full.
-use scenarios::dump::internal::{ErrorClass, MaskedError, ServiceHistory, TaskRecord};
+use dumps::errors::ErrorClass;
+use dumps::secrets::MaskedError;
+use dumps::history::{ServiceHistory, TaskRecord};
 
 use super::case::Case;
 

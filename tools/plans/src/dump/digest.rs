@@ -6,7 +6,7 @@ use std::sync::{Mutex, PoisonError};
 
 use ring::hmac;
 use ring::rand::{SecureRandom, SystemRandom};
-use scenarios::dump::internal::DIGEST_START;
+use dumps::secrets::DIGEST_START;
 use sim_core::kernel::SortedMap;
 
 /// The environment variable with a key for the digests. The key is not stored in the dump.

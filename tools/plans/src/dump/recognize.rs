@@ -1,8 +1,6 @@
 //! Finds the values of stack files among the digests of a dump.
-use scenarios::dump::Dump;
-use scenarios::dump::internal::{
-    CONFIG, Place, Secret, readable_name, visit_dump, visit_objects, visit_service,
-};
+use dumps::Dump;
+use dumps::secrets::{CONFIG, Place, Secret, readable_name, visit_dump, visit_objects, visit_service};
 use sim_core::kernel::{SortedMap, SortedSet};
 use stacks::Objects;
 

@@ -1,7 +1,7 @@
 //! What looks like a change in the cluster of a dump although the file is the one that is deployed.
 use std::sync::Arc;
 
-use scenarios::dump::Dump;
+use dumps::Dump;
 use sim_core::kernel::SortedSet;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::ExistingService;

@@ -4,10 +4,9 @@
 //! the change touches. The same kinds of findings judge it. What they find there as well, and no less severe, is standing.
 use std::sync::Arc;
 
-use scenarios::advice::keeps_data;
-use sim_core::internal::SortIndirect;
-use sim_core::internal::image_key;
-use sim_core::kernel::{SimDuration, SortedSet};
+use advice::keeps_data;
+use sim_core::kernel::{SortIndirect, SimDuration, SortedSet};
+use sim_core::model::setup::by_image::image_key;
 use sim_core::model::command::{ResolveImage, STACK_IMAGE_LABEL, StackDeploy};
 use sim_core::model::setup::{ImageProfile, ImageSetup};
 use sim_core::model::{HostId, ServiceSpec};

@@ -1,12 +1,9 @@
 //! The causes of findings, in the terms of the stack file.
 use reports::proxy_sentence;
 use scenarios::sites::{Route, Way};
-use sim_core::internal::obstacles::{Obstacle, ObstacleKind};
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::kernel::SimDuration;
-use sim_core::model::{
-    Failure, HostId, OomKill, OomScope, ProxyProblem, PublishMode, ServiceMode, ServiceSpec, UpdateOrder,
-    UpdateState,
-};
+use sim_core::model::{Failure, HostId, OomKill, OomScope, ProxyProblem, PublishMode, ServiceMode, ServiceSpec, UpdateOrder, UpdateState};
 
 use crate::inputs::assumed::proxy_name;
 use crate::specs::{check_always_passes, has_check};

@@ -1,5 +1,5 @@
 //! A service as the rules about settings see it, in a plan or in an audit. Its old spec, its files and runs are all optional.
-use scenarios::dump::Dump;
+use dumps::Dump;
 use scenarios::known_images::{self, KnownImage};
 use sim_core::model::{ContainerSpec, ServiceSpec, Setup};
 use stacks::Stack;

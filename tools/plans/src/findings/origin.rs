@@ -1,5 +1,5 @@
 //! Where the local data of a service comes from, which nodes may have it, and which nodes may get the service.
-use sim_core::internal::SetOperations;
+use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::{Constraint, ServiceSpec};
 

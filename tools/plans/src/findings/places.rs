@@ -2,13 +2,13 @@
 use std::fmt;
 
 use reports::WritableMount;
-use scenarios::dump::internal::Secret;
+use dumps::secrets::Secret;
 use scenarios::profile::data_of;
-use sim_core::internal::{SortIndirect, unix_path};
+use sim_core::kernel::SortIndirect;
+use sim_core::model::{unix_path, ContainerSpec, ServiceSpec, Storage};
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::setup::DataBehaviour;
 use sim_core::model::spec::{Mount, MountKind};
-use sim_core::model::{ContainerSpec, ServiceSpec, Storage};
 
 use super::commands::variable;
 use super::configured::ConfiguredService;

@@ -6,9 +6,9 @@ mod place;
 mod proxies;
 pub(crate) mod shown;
 
-use sim_core::internal::SortIndirect;
-use sim_core::internal::traefik::{Section, TraefikLabels};
-use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
+use sim_core::proxy::traefik::keys::Section;
+use sim_core::proxy::traefik::labels::TraefikLabels;
 use sim_core::model::Setup;
 use sim_core::model::command::{STACK_LABEL, ServiceCreate};
 use stacks::IgnoredNetworking;

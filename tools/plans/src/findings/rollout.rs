@@ -1,6 +1,6 @@
 //! What the kinds of findings about services that do not get all their tasks share.
 use reports::plural;
-use sim_core::internal::RestartLoop;
+use sim_core::record::restart_loops::RestartLoop;
 use sim_core::kernel::SortedSet;
 use sim_core::model::{ServiceMode, UpdateState};
 

@@ -2,7 +2,7 @@
 //!
 //! Stack files are judged as a first deployment, and the services of a dump as deployed over themselves. A plan also gives the
 //! rules its old specs and its runs, with which they find more.
-use scenarios::dump::Dump;
+use dumps::Dump;
 use scenarios::sites::name_in_stack;
 use sim_core::model::command::{STACK_LABEL, ServiceCreate};
 use sim_core::model::{ServiceSpec, Setup};

@@ -1,7 +1,7 @@
 //! Services that a deployment leaves alone, and that cannot start. They are notes, which a plan always mentions.
-use reports::internal::obstacle_label;
+use reports::wording::obstacles::obstacle_label;
 use reports::locale::Locale;
-use sim_core::internal::obstacles::ObstacleKind;
+use sim_core::model::obstacle::ObstacleKind;
 
 use super::deployed::{self, DeployedService};
 use super::kinds::never_converges;

@@ -1,5 +1,5 @@
 //! The run that shows a finding, and what to look at in it.
-use sim_core::internal::RestartLoop;
+use sim_core::record::restart_loops::RestartLoop;
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::{DataEvent, Setup, TrafficId};
 

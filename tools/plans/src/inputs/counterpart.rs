@@ -1,9 +1,8 @@
 //! Takes what is unknown on one side of a change from the other side, so that it does not look changed.
 
-use scenarios::dump::Dump;
+use dumps::Dump;
 use serde_json::{Map, Value, json};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedMap;
+use sim_core::kernel::{SortIndirect, SortedMap};
 use sim_core::model::Setup;
 use sim_core::model::command::StackDeploy;
 use stacks::api::{ConfigSpec, ServiceSpec};

@@ -1,6 +1,6 @@
 //! Which nodes have the local data of a service, as far as the tasks in a dump show it.
-use scenarios::dump::Dump;
-use scenarios::dump::internal::{ReplicaHistory, ServiceHistory, TaskRecord, histories};
+use dumps::Dump;
+use dumps::history::{ReplicaHistory, ServiceHistory, TaskRecord, histories};
 use sim_core::kernel::{SortedMap, SortedSet};
 
 use crate::words::{list, plain};

@@ -1,6 +1,7 @@
 //! What Traefik's labels give away: a misspelt key, and the name of their stack.
 use scenarios::suggest::closest;
-use sim_core::internal::traefik::{ROOT, SECOND_PARTS, Section, TraefikLabels};
+use sim_core::proxy::traefik::keys::{ROOT, SECOND_PARTS, Section};
+use sim_core::proxy::traefik::labels::TraefikLabels;
 use sim_core::model::Labels;
 use stacks::Objects;
 

@@ -1,7 +1,7 @@
 //! The images and paths that only the deploying node has. That node is taken to be the first manager.
 use scenarios::profile::{Answer, Clue, Statement, local_image, local_paths};
 use serde_json::{Map, Value, json};
-use sim_core::internal::{find_by_image, image_key};
+use sim_core::model::setup::by_image::{find_by_image, image_key};
 use sim_core::kernel::SortedSet;
 use sim_core::model::setup::ImageSetup;
 use sim_core::model::spec::MountKind;

@@ -1,12 +1,12 @@
 //! Files beside a stack that docker does not read, but that show which hosts its services connect to.
 use std::path::Path;
 
-use scenarios::dump::internal::Secret;
+use dumps::secrets::Secret;
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::spec::MountKind;
 use stacks::Client;
-use stacks::internal::local_path_of_mount;
+use stacks::paths::local_path_of_mount;
 
 use super::relative;
 use crate::unknown::{Missing, Unknown};

@@ -1,5 +1,5 @@
 //! The other stacks that are planned together with one, and so are taken to share its cluster.
-use scenarios::dump::Dump;
+use dumps::Dump;
 use sim_core::kernel::SortedMap;
 use sim_core::model::PortConfig;
 use sim_core::model::command::ServiceCreate;

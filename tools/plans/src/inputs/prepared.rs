@@ -3,14 +3,14 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::SystemTime;
 
-use scenarios::advice::keeps_data;
-use scenarios::dump::Dump;
+use advice::keeps_data;
+use dumps::Dump;
 use scenarios::known_images;
 use scenarios::profile::Profiles;
 use scenarios::sites::SiteModel;
 use scenarios::sites::calls::Call;
-use sim_core::internal::TaskFlag;
-use sim_core::internal::has_image_key;
+use sim_core::model::initial_state::TaskFlag;
+use sim_core::model::setup::by_image::has_image_key;
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::ExistingTask;

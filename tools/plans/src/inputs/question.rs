@@ -4,13 +4,15 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::SystemTime;
 
-use scenarios::dump::internal::{Secret, node_names, with_node_reference};
-use scenarios::dump::{Dump, Values};
+use dumps::secrets::Secret;
+use dumps::objects::node_names;
+use dumps::scenario::with_node_reference;
+use dumps::{Dump, Values};
 use scenarios::known_images::{self, ImagesFile};
 use scenarios::profile::Profiles;
 use scenarios::sites::{SiteHints, SiteModel, Source, Way, request_sources};
 use scenarios::{Scenario, ScenarioOptions};
-use sim_core::internal::FailureEnd;
+use sim_core::model::initial_state::FailureEnd;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::command::{ResolveImage, STACK_LABEL, StackDeploy};
 use sim_core::model::setup::{ExistingService, Images, Ties};
@@ -325,7 +327,7 @@ impl Question<'_> {
                 basis.taken_at = dump.taken_at;
                 let age = dump.taken_at.zip(self.now).and_then(|(taken, now)| now.duration_since(taken).ok());
                 basis.age_seconds = age.map(|age| age.as_secs());
-                let version = |service: &scenarios::dump::DumpedService| {
+                let version = |service: &dumps::DumpedService| {
                     (service.spec.name.clone(), service.version.index)
                 };
                 basis.versions = dump.services.iter().map(version).collect();

@@ -2,10 +2,11 @@
 use std::time::Duration;
 
 use scenarios::api::convert;
-use scenarios::dump::Dump;
-use scenarios::dump::internal::{ErrorClass, ServiceHistory, TaskRecord, histories};
-use sim_core::internal::{FailureScope, SortIndirect};
-use sim_core::kernel::SortedMap;
+use dumps::Dump;
+use dumps::errors::ErrorClass;
+use dumps::history::{ServiceHistory, TaskRecord, histories};
+use sim_core::model::initial_state::FailureScope;
+use sim_core::kernel::{SortIndirect, SortedMap};
 use sim_core::model::{ServiceSpec, TaskState};
 use stacks::api;
 

@@ -1,7 +1,7 @@
 //! Lets known images exit that lack a variable to create their data, where it is certain that they have none.
 use scenarios::known_images;
 use serde_json::{Map, Value};
-use sim_core::internal::image_key;
+use sim_core::model::setup::by_image::image_key;
 use sim_core::model::command::{STACK_LABEL, StackDeploy};
 use sim_core::model::setup::DataBehaviour;
 use sim_core::model::{ServiceSpec, Setup, Storage};

@@ -1,9 +1,9 @@
 //! What goes into the scenarios of plans and audits: objects with numbers in place of values that may be secret.
 use docker_commands::api::convert::RESOLVE_IMAGE;
-use scenarios::dump::{Dump, DumpedService, Values};
+use dumps::{Dump, DumpedService, Values};
 use scenarios::edit::{self, yaml};
 use serde_json::{Value, json};
-use sim_core::internal::CheckVerdict;
+use sim_core::model::program::check::CheckVerdict;
 use sim_core::kernel::{SimDuration, SortedMap};
 use sim_core::model::command::{ResolveImage, ServiceCreate, StackDeploy};
 use sim_core::model::setup::Exit;

@@ -11,8 +11,9 @@ mod remedy;
 mod search;
 
 use reports::locale::Locale;
-use scenarios::advice::internal::{Situation, Verdict, withheld};
-use scenarios::advice::{DataRisk, keeps_data};
+use advice::safety::{Situation, withheld};
+use advice::search::Verdict;
+use advice::{DataRisk, keeps_data};
 
 pub(crate) use self::bad_release::against_bad_release;
 use self::confirm::{Confirmed, Goal};

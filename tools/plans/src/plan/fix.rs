@@ -1,5 +1,5 @@
 //! Applies the advice of a plan to the stack files.
-use scenarios::internal::Meter;
+use scenarios::budget::Meter;
 use stacks::StackFile;
 
 use crate::error::PlanError;

@@ -10,7 +10,7 @@ use crate::inputs::stated::ClusterFlags;
 use crate::inputs::{Inputs, Question};
 use crate::trial::{DeployingNodeTrial, End, Runs, full_name};
 use crate::words::{distinct, list, plain};
-use scenarios::internal::Meter;
+use scenarios::budget::Meter;
 
 /// The code of the assumption that names the findings which a single node does not have.
 pub(crate) const SINGLE_NODE: &str = "single-node";

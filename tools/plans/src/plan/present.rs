@@ -1,11 +1,11 @@
 //! What is broken before a deployment, and whether the deployment repairs it.
 use std::sync::Arc;
 
-use scenarios::dump::Dump;
-use scenarios::dump::internal::ErrorClass;
-use scenarios::internal::Meter;
+use dumps::Dump;
+use dumps::errors::ErrorClass;
+use scenarios::budget::Meter;
 use scenarios::sites::calls;
-use sim_core::internal::{FailureEnd, FailureScope, TaskFailure, TaskFlag};
+use sim_core::model::initial_state::{FailureEnd, FailureScope, TaskFailure, TaskFlag};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::ExistingService;

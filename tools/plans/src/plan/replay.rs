@@ -4,20 +4,19 @@
 use std::fmt::Write;
 
 use scenarios::cluster::secs;
-use scenarios::dump::internal::node_names;
-use scenarios::dump::{Dump, DumpedNode};
+use dumps::objects::node_names;
+use dumps::{Dump, DumpedNode};
 use scenarios::edit::yaml;
-use scenarios::internal::Meter;
+use scenarios::budget::Meter;
 use scenarios::known_images::ImagesFile;
 use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Map, Value, json};
-use sim_core::internal::{has_image_key, image_key};
+use sim_core::model::setup::by_image::{has_image_key, image_key};
 use sim_core::kernel::{SimTime, SortedSet};
-use sim_core::model::ObjectId;
+use sim_core::model::{ObjectId, DockerCommand, ServiceSpec, Setup, TrafficId};
 use sim_core::model::command::{StackCommand, StackDeploy};
 use sim_core::model::setup::{Load, Origin, Stimulus, Ties, image_name};
-use sim_core::model::{DockerCommand, ServiceSpec, Setup, TrafficId};
 
 use crate::findings::{Proof, ReportedFinding, ScenarioFile, Witness};
 use crate::inputs::assumed::dump::{add_proxies, complete, proxy_images};

@@ -1,11 +1,10 @@
 //! An audit as a document: a ranking of its risks, what is fine, and what it rests on.
 mod json;
 
-use reports::internal::SITES_MAX;
+use reports::wording::sites::SITES_MAX;
 use reports::locale::Locale;
 use reports::{Tone, counted};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedSet;
+use sim_core::kernel::{SortIndirect, SortedSet};
 
 use crate::audit::{Audit, Inherent, Risk, SingleNode};
 use crate::findings::kinds::{image_of_client, path_of_client};

@@ -1,7 +1,7 @@
 //! What is wrong with a cluster, as a document and as JSON.
 use reports::{Text, Tone, counted};
 use serde_json::{Value, json};
-use sim_core::internal::obstacles::ObstacleKind;
+use sim_core::model::obstacle::ObstacleKind;
 
 use crate::doctor::{Checkup, Diagnosis, Repair};
 use crate::findings::Level;

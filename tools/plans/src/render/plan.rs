@@ -11,7 +11,7 @@ mod summary;
 
 use std::cmp::Reverse;
 
-use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortIndirect;
 
 use crate::findings::ReportedFinding;
 use crate::plan::PlanReport;

@@ -3,7 +3,7 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 use sim_core::kernel::SortedMap;
-use stacks::internal::path_text;
+use stacks::paths::path_text;
 
 use crate::findings::Level;
 use reports::document::{Alert, Block, Document, Entry, Region};

@@ -2,17 +2,18 @@
 use std::sync::Arc;
 
 use scenarios::Cluster;
-use scenarios::advice::internal::data_notes;
-use scenarios::internal::work;
+use advice::data_notes::data_notes;
+use scenarios::budget::work;
 use scenarios::sites::published_ports;
-use sim_core::internal::obstacles::ObstacleTime;
-use sim_core::internal::{RestartLoop, user_options};
+use sim_core::metrics::obstacles::ObstacleTime;
+use sim_core::record::restart_loops::RestartLoop;
+use sim_core::model::reserved::user_options;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::keys;
 use sim_core::model::{Network, Service, ServiceId, ServiceSpec, Setup, TaskId, UpdateState};
 use sim_core::record::Recording;
 use sim_core::{DataNote, Store};
-use trials::internal::Progress;
+use trials::Progress;
 
 use super::exits::{
     Fate, differs_by_node, fates, is_periodic, is_slow_loop, lifetime, listens_for_a_while, memory_kill,

@@ -9,7 +9,7 @@ use sim_core::kernel::{SimDuration, SortedMap};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::{ServiceSpec, Setup, TaskState};
 use sim_core::record::Keep;
-use trials::internal::{Trial, serving_replicas};
+use trials::{Trial, serving_replicas};
 
 use super::stacks::deploy_all;
 use crate::inputs::local::LocalParts;

@@ -3,15 +3,12 @@ use scenarios::Cluster;
 use scenarios::cluster::secs;
 use scenarios::profile::{Clue, Role};
 use sim_core::Store;
-use sim_core::internal::{RestartLoop, tasks_by_replica};
+use sim_core::record::restart_loops::{RestartLoop, tasks_by_replica};
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::setup::ImageProfile;
-use sim_core::model::{
-    ContainerEvent, ExtendedFact, Fact, FactRecord, HostId, NeedFact, OomKill, ServiceId, ServiceSpec, Setup,
-    TaskId, TaskState,
-};
+use sim_core::model::{ContainerEvent, ExtendedFact, Fact, FactRecord, HostId, NeedFact, OomKill, ServiceId, ServiceSpec, Setup, TaskId, TaskState};
 use sim_core::record::Recording;
-pub(crate) use trials::internal::{profiles, time_to_fail_check};
+pub(crate) use trials::{profiles, time_to_fail_check};
 
 use super::TaskEnd;
 use crate::specs::{memory_limit, replicas, restart_delay};

@@ -5,11 +5,12 @@
 use std::borrow::Cow;
 
 use scenarios::Cluster;
-use scenarios::internal::work;
-use sim_core::internal::{LOOP_LENGTH_MIN, MAX_FAILURES, RestartLoop, tasks_by_replica};
+use scenarios::budget::work;
+use sim_core::record::restart_loops::{LOOP_LENGTH_MIN, RestartLoop, tasks_by_replica};
+use sim_core::manager::scheduler::failures::MAX_FAILURES;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::{Fact, FactRecord, Service, ServiceId, TaskId, UpdateState};
-use trials::internal::{BAD_NODES_MAX, DELAY_MAX};
+use trials::{BAD_NODES_MAX, DELAY_MAX};
 
 use super::exits::{Fate, differs_by_node, fate, fates, lifetime};
 use super::progress::{eligible_nodes, recent_end};

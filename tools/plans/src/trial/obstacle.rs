@@ -1,7 +1,8 @@
 //! The recorded obstacle of a service that does not get all its tasks, with the details that findings print.
 use scenarios::Cluster;
-use sim_core::internal::SortIndirect;
-use sim_core::internal::obstacles::{Obstacle, ObstacleKind, ObstacleTime, UpdateOutcome};
+use sim_core::kernel::SortIndirect;
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
+use sim_core::metrics::obstacles::{ObstacleTime, UpdateOutcome};
 use sim_core::model::{NodeId, ServiceId, Task};
 use sim_core::record::Recording;
 

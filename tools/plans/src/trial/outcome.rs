@@ -2,8 +2,9 @@
 use std::sync::Arc;
 
 use sim_core::DataNote;
-use sim_core::internal::RestartLoop;
-use sim_core::internal::obstacles::{Breakdown, Obstacle};
+use sim_core::record::restart_loops::RestartLoop;
+use sim_core::metrics::obstacles::Breakdown;
+use sim_core::model::obstacle::Obstacle;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{NetworkId, OomKill, ServiceSpec, Setup, UpdateState};
 

@@ -1,6 +1,6 @@
 //! Runs trials on all cores.
 use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
-use scenarios::internal::Meter;
+use scenarios::budget::Meter;
 
 /// Runs trials on all cores. The results are in the order of the trials.
 pub(crate) fn in_parallel<T: Send, R: Send>(

@@ -3,13 +3,11 @@ use std::sync::Arc;
 
 use scenarios::Cluster;
 use sim_core::Store;
-use sim_core::internal::{FailureEnd, RestartLoop};
+use sim_core::model::initial_state::FailureEnd;
+use sim_core::record::restart_loops::RestartLoop;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::{Label, METRICS};
-use sim_core::model::{
-    Availability, Node, NodeState, Service, ServiceId, ServiceSpec, Task, TaskId, TaskState, UpdateState,
-    constraint,
-};
+use sim_core::model::{Availability, Node, NodeState, Service, ServiceId, ServiceSpec, Task, TaskId, TaskState, UpdateState, constraint};
 use sim_core::record::Recording;
 
 use super::exits::has_ended_unhealthy;

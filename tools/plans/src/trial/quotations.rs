@@ -1,15 +1,12 @@
 //! What the simulated docker quotes of specs. It is concealed here, where it leaves a run, so that no sentence of a plan is
 //! ever made of a secret.
-use scenarios::dump::internal::{HIDDEN, Secret, readable_name};
-use sim_core::internal::quoting_facts;
+use dumps::secrets::{HIDDEN, Secret, readable_name};
+use sim_core::record::quotations::quoting_facts;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::details::DockerError;
 use sim_core::model::spec::{Mount, MountKind};
 use sim_core::model::template::{self, TemplateError, TemplateValues};
-use sim_core::model::{
-    ContainerSpec, DataEvent, DataFact, ExtendedFact, Fact, HostId, Labels, ProxyFact, ProxyProblem, Setup,
-    Task,
-};
+use sim_core::model::{ContainerSpec, DataEvent, DataFact, ExtendedFact, Fact, HostId, Labels, ProxyFact, ProxyProblem, Setup, Task};
 use sim_core::record::Recording;
 
 use super::Trial;

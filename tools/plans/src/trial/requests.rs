@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use scenarios::cluster::secs;
 use scenarios::sites::{Source, Way};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::ProxyKind;
 use sim_core::model::{Fact, Failure, ObjectId, ProxyFailure, ProxyProblem, ServiceId, TaskState, TrafficId};
 use sim_core::record::Recording;

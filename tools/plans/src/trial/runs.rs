@@ -4,7 +4,7 @@ use std::sync::Arc;
 use super::start::StartCache;
 use super::{Outcome, ServiceOutcome, Trial, in_parallel};
 use crate::inputs::Prepared;
-use scenarios::internal::Meter;
+use scenarios::budget::Meter;
 
 /// The runs of a deployment.
 pub(crate) struct Runs<'a> {

@@ -1,7 +1,7 @@
 //! What the runs of a deployment have shown about each service, summed up.
-use sim_core::internal::SortIndirect;
-use sim_core::internal::obstacles::{Breakdown, Obstacle};
-use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
+use sim_core::kernel::{SortIndirect, SimDuration, SortedMap, SortedSet};
+use sim_core::metrics::obstacles::Breakdown;
+use sim_core::model::obstacle::Obstacle;
 use sim_core::model::{NetworkId, ServiceSpec, TaskSpec, UpdateState};
 
 use super::{End, Runs, ServiceOutcome};

@@ -3,7 +3,7 @@ use scenarios::Cluster;
 use scenarios::cluster::secs;
 use sim_core::model::Setup;
 use sim_core::model::command::StackDeploy;
-use trials::internal::bring_up;
+use trials::bring_up;
 
 use super::refusal::{Refusal, deploy_stack};
 use crate::inputs::assumed::is_same;

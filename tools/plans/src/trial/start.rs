@@ -7,7 +7,7 @@ use sim_core::model::Setup;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::RequestUrl;
 use sim_core::record::Keep;
-use trials::internal::{Base, start_cluster};
+use trials::{Base, start_cluster};
 
 use super::exits::is_slow_loop;
 use super::{Refusal, Trial, converge};

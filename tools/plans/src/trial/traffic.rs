@@ -7,7 +7,7 @@ use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{EntryCheck, Origin, RequestUrl};
 use sim_core::model::{HostId, PublishMode, ServiceSpec, TrafficId, TransportProtocol};
-use trials::internal::through_nodes;
+use trials::through_nodes;
 
 use super::Trial;
 use crate::specs::existing;

@@ -2,7 +2,7 @@
 use std::sync::Arc;
 
 use scenarios::sites::calls::{self, Directory};
-use sim_core::internal::image_key;
+use sim_core::model::setup::by_image::image_key;
 use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
 use sim_core::model::setup::{Exit, ImageProfile, ImageSetup};
 use sim_core::model::{HostId, ServiceSpec, UpdateState};

@@ -1,6 +1,6 @@
 //! The list of advice: what it withholds from services with data, and its page in the docs.
 use plans::Plan;
-use scenarios::advice::{DataRisk, RULES, Rule};
+use advice::{DataRisk, RULES, Rule};
 
 use crate::world::{Case, found};
 

@@ -2,7 +2,7 @@
 use std::collections::BTreeMap;
 
 use plans::{Advice, Finding, Plan, PlanError, PlanOptions, PlanReport, Question, Target, plan_report};
-use scenarios::dump::{Dump, DumpFile};
+use dumps::{Dump, DumpFile};
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Value, json};
 use stacks::{Client, Stack, StackFile};

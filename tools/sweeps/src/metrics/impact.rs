@@ -1,8 +1,8 @@
 //! The impact of a run as metrics: for each service, and without a subject for the whole run.
-use reports::internal::fates_of_data;
+use reports::analysis::data::fates_of_data;
 use sim_core::Recording;
-use sim_core::internal::measure::{Ratio, RequestOutcomes, ServiceImpact};
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{Ratio, SimDuration};
+use sim_core::metrics::impact::{RequestOutcomes, ServiceImpact};
 use sim_core::model::{DataState, TaskState};
 
 use super::{

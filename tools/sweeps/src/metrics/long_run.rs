@@ -1,5 +1,9 @@
 //! The metrics of a long run.
-use reports::internal::{Leadership, Role, Roles, SiteImpact, SiteMeter, is_long_run};
+use reports::analysis::leadership::Leadership;
+use reports::analysis::profile::Role;
+use reports::analysis::roles::Roles;
+use reports::analysis::sites::availability::{SiteImpact, SiteMeter};
+use reports::analysis::run::is_long_run;
 use scenarios::runner::RunOutcome;
 
 use super::{

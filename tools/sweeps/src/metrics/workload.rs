@@ -1,9 +1,9 @@
 //! The figures of utilization and of jobs, as in the summary of `run`. Only scenarios that can have them record time series.
-use reports::internal::{JobTimes, Utilization};
+use reports::analysis::workload::{JobTimes, Utilization};
 use reports::{Run, ScenarioInfo};
 use scenarios::Scenario;
 use scenarios::runner::RunOutcome;
-use sim_core::internal::measure::SeriesOptions;
+use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::{ServiceCommand, SpecChange, StackCommand};
 use sim_core::model::setup::Stimulus;

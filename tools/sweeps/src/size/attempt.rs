@@ -1,13 +1,12 @@
 //! What a number of workers achieves, and the scenarios that show why one fewer is too few.
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use scenarios::cluster::SimDuration;
-use scenarios::internal::{Share, work};
+use scenarios::budget::{Share, work};
 use scenarios::shell::quote;
 use scenarios::sites::{SiteList, sites_of_cluster};
 use scenarios::{Scenario, known_images};
 use serde_json::{Value, json};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
 
 use super::causes::{Cause, Causes, Outlook};
 use super::updates::{self, UpdateEnd};

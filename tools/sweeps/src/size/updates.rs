@@ -3,7 +3,7 @@ use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use scenarios::Scenario;
 use scenarios::cluster::{Cluster, SimDuration, TaskState};
 use sim_core::model::UpdateState;
-use trials::internal::{Action, Goal, Trial, Unsettled};
+use trials::{Action, Goal, Trial, Unsettled};
 
 use crate::end_state::run_to_end;
 use crate::format::printable;

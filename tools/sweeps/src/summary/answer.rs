@@ -1,9 +1,8 @@
 //! The answer of a sweep in a few sentences: whether all is well, and which combinations do best and worst.
 
-use reports::internal::{self, Part};
+use reports::formats::document::report::Part;
 use reports::{Tone, counted};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedSet;
+use sim_core::kernel::{SortIndirect, SortedSet};
 
 use super::standings::End;
 use super::{Cell, LISTED_MAX, Summary, alternatives};
@@ -21,7 +20,7 @@ impl Summary {
     pub(super) fn answer(&self, verdict: String, ranked: &Summary) -> Vec<Part> {
         let Some([best, worst]) = ranked.extremes else { return vec![Part::plain("There are no runs.")] };
         let verdict =
-            internal::Verdict { tone: self.verdict_tone(), word: None, text: verdict, remarks: Vec::new() };
+            reports::formats::document::report::Verdict { tone: self.verdict_tone(), word: None, text: verdict, remarks: Vec::new() };
         let mut lines = vec![Part::Verdict(verdict)];
         if ranked.best().is_some() {
             let availability = ranked.mean(&ranked.cells[best], &ranked.headline.availability);
@@ -275,8 +274,8 @@ mod tests {
             .map(|(seed, x)| row(seed, x))
             .collect();
         let answer =
-            internal::Section::new(internal::Topic::Verdict, Summary::new(&sweep, &rows).answer_with_ties());
-        internal::sections_text(&[answer], reports::locale::Locale::ENGLISH).to_string().trim_end().to_owned()
+            reports::formats::document::report::Section::new(reports::formats::document::report::Topic::Verdict, Summary::new(&sweep, &rows).answer_with_ties());
+        reports::formats::document::report::sections_text(&[answer], reports::locale::Locale::ENGLISH).to_string().trim_end().to_owned()
     }
 
     #[test]

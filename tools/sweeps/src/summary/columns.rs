@@ -1,7 +1,6 @@
 //! Chooses the metrics that the tables and charts of a sweep show.
 
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedMap;
+use sim_core::kernel::{SortIndirect, SortedMap};
 
 use super::Summary;
 use crate::format::Unit;

@@ -1,12 +1,11 @@
 //! The summary of a sweep as a document, from which its text and its page are written.
 use reports::document::{Block, terminal};
-use reports::internal::{
-    Part, Report, Section, Topic, UNTESTED_MAX, nothing_untested, sections_text, untested_topic,
-};
+use reports::formats::document::report::{Part, Report, Section, Topic, sections_text};
+use reports::formats::untested::{UNTESTED_MAX, nothing_untested, untested_topic};
 use reports::locale::Locale;
 use reports::{Table, Tone, counted, say};
 use scenarios::shell::quote_for_terminal;
-use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortIndirect;
 
 use super::{Cell, LINES_MAX, LISTED_MAX, Summary, alternatives};
 use crate::format::{COLUMN_GAP, percent, printable};

@@ -2,7 +2,7 @@
 use std::collections::BTreeMap;
 
 use reports::counted;
-use reports::internal::Part;
+use reports::formats::document::report::Part;
 use sim_core::kernel::SortedSet;
 
 use super::Summary;

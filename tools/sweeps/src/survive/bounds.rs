@@ -3,10 +3,9 @@
 use std::cmp::Reverse;
 
 use scenarios::cluster::Cluster;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
 use sim_core::model::setup::{MemoryUse, Needs};
-use trials::internal::{is_under_way, profiles, serving_replicas};
+use trials::{is_under_way, profiles, serving_replicas};
 
 use super::Experiment;
 use crate::end_state::hosts_by_service;

@@ -4,10 +4,10 @@ use std::cell::LazyCell;
 use std::cmp::Reverse;
 
 use scenarios::cluster::Cluster;
-use scenarios::internal::{Meter, work};
+use scenarios::budget::{Meter, work};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::{Storage, constraint};
-use trials::internal::{Trial, is_under_way, remaining_obstacles};
+use trials::{Trial, is_under_way, remaining_obstacles};
 
 use super::bounds::{Placement, Threat, steady_services};
 use super::orders::{nth_permutation, shuffle, splitmix64};

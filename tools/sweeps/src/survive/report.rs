@@ -2,13 +2,14 @@
 use std::ops::Range;
 
 use reports::document::{Block, terminal};
-use reports::internal::{breakdown_json, breakdown_text, obstacle_label};
+use reports::formats::obstacles::breakdown_json;
+use reports::wording::obstacles::{breakdown_text, obstacle_label};
 use reports::locale::Locale;
 use reports::phrases::joined;
 use reports::{Tone, counted, plural};
 use serde_json::{Value, json};
-use sim_core::internal::obstacles::Obstacle;
-use trials::internal::whole_seconds;
+use sim_core::model::obstacle::Obstacle;
+use trials::whole_seconds;
 
 use super::orders::worse_at_most;
 use super::{FatalLoss, Orders, Service, Survival, Unit};

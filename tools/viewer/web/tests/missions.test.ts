@@ -17,7 +17,7 @@ interface MissionFile {
   solution: string;
 }
 
-const fileOf = (name: string): MissionFile => parse(readFileSync(join(ROOT, `scenarios/missions/${name}.yaml`), 'utf8')) as MissionFile;
+const fileOf = (name: string): MissionFile => parse(readFileSync(join(ROOT, `tools/missions/${name}.yaml`), 'utf8')) as MissionFile;
 
 let browser: Browser;
 let server: Awaited<ReturnType<typeof serve>>;

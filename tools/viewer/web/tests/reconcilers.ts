@@ -5,7 +5,7 @@ import { join } from 'node:path';
 export const NAMES = ['keep-them-running', 'spread-them', 'not-visible-yet', 'lost-or-late', 'a-silent-node', 'you-forget', 'a-new-version'] as const;
 export type Name = (typeof NAMES)[number];
 
-export const solution = (name: Name): string => readFileSync(join(import.meta.dirname, `../../../../scenarios/levels/programs/solutions/${name}.js`), 'utf8');
+export const solution = (name: Name): string => readFileSync(join(import.meta.dirname, `../../../../tools/levels/programs/solutions/${name}.js`), 'utf8');
 
 /** A solution with one change. */
 function changed(name: Name, part: string, replacement: string): string {

@@ -73,7 +73,7 @@ test('the essay leads to the playground, where a swarm is built in the terminal,
 });
 
 test('the goal of a mission is checked in the tab, in Korean', async () => {
-  const { solution } = parse(readFileSync(join(root, 'scenarios/missions/a-node-dies.yaml'), 'utf8')) as { solution: string };
+  const { solution } = parse(readFileSync(join(root, 'tools/missions/a-node-dies.yaml'), 'utf8')) as { solution: string };
   const { page, errors } = await openPage(browser, `${served.address}#&mission=a-node-dies`, { locale: 'ko' });
   await page.locator('.mission .answers').waitFor();
   expect(await page.locator('.mission .question').innerText()).toMatch(/\p{Script=Hangul}/u);

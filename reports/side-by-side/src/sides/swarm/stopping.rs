@@ -6,7 +6,8 @@ use sim_core::model::setup::{ImageProfile, OnStop};
 use sim_core::model::spec::HealthConfig;
 use sim_core::model::{BackendEvent, ContainerEvent, Fact, HostId, PublishMode, ServiceSpec, TaskId};
 
-use sim_core::internal::{RunInput, SortIndirect};
+use sim_core::model::RunInput;
+use sim_core::kernel::SortIndirect;
 use sim_core::record::Existence;
 
 use crate::sides::{Series, ServiceRun, Side};

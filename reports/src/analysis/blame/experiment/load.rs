@@ -2,7 +2,7 @@
 //!
 //! A run without a source trivially lacks the harm to that source. So only what it saves of other sources counts as proof.
 //! A source that harms only itself is tested with a tenth of the load, by the share of its requests that is still harmed.
-use sim_core::internal::{Counterfactual, Omitted};
+use sim_core::metrics::counterfactual::{Counterfactual, Omitted};
 use sim_core::model::{FactId, ObjectId};
 
 use super::{Evidence, Experiments, OTHER_ENTRIES_MAX, REQUESTS_MIN, SIGNIFICANT_SHARE_DIVISOR};

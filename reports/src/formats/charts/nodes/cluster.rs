@@ -1,5 +1,5 @@
 //! The panels about all nodes together: utilization, fragmentation, and numbers of nodes and tasks.
-use sim_core::internal::measure::NodeSample;
+use sim_core::metrics::time_series::NodeSample;
 
 use super::samples::{Quantity, Samples};
 use crate::formats::charts::canvas::{HARM, LINE, RUN, RUN_PALE, SOFT, Swatch, number};

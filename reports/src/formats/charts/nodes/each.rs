@@ -2,9 +2,8 @@
 use std::ops::Range;
 
 use plotters::prelude::*;
-use sim_core::internal::SortIndirect;
-use sim_core::internal::measure::NodeSample;
-use sim_core::kernel::SimTime;
+use sim_core::kernel::{SortIndirect, SimTime};
+use sim_core::metrics::time_series::NodeSample;
 
 use super::samples::{Quantity, Samples};
 use crate::analysis::available_nodes::obstacle;

@@ -2,8 +2,8 @@
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::internal::Events;
-use sim_core::internal::measure::NodeSample;
+use sim_core::record::events::Events;
+use sim_core::metrics::time_series::NodeSample;
 use sim_core::kernel::SimTime;
 
 use crate::analysis::available_nodes::obstacle;

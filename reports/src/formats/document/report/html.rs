@@ -2,8 +2,8 @@
 mod incidents;
 mod tables;
 
-use sim_core::internal::SortIndirect;
-use sim_core::internal::obstacles::ObstacleKind;
+use sim_core::kernel::SortIndirect;
+use sim_core::model::obstacle::ObstacleKind;
 
 use super::{Figure, Part, RecoveryEntry, Report, Section, Topic, Verdict};
 use crate::analysis::answer::Severity;

@@ -1,8 +1,7 @@
 //! How many requests took each way, over time.
 
 use serde_json::{Value, json};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedMap;
+use sim_core::kernel::{SortIndirect, SortedMap};
 use sim_core::model::FailureDetail;
 use sim_core::traffic::{Flow, Flows};
 

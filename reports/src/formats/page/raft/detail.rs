@@ -3,8 +3,8 @@
 //! A long run has too many of them. What follows directly on a command, a fault or a change of role is worth the most, so
 //! the same number is kept after each of these.
 use sim_core::capture::RaftCapture;
-use sim_core::internal::{Faults, SortIndirect};
-use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::record::events::Faults;
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
 use sim_core::model::{Fact, FactRecord};
 
 use crate::Run;

@@ -2,7 +2,7 @@
 use std::path::Path;
 
 use indicatif::ProgressBar;
-use levels::internal::{CASES, LEVELS, Level, Verdict};
+use levels::{CASES, LEVELS, Level, Verdict};
 use reports::locale::Locale;
 use reports::{Table, Text, Tone, say};
 use scenarios::limits;

@@ -1,5 +1,5 @@
 //! The smallest failure of a level in a terminal: what the function saw, what was true and what it ordered, second by second.
-use levels::internal::{Failure, Mistake, NodeState, Step, Violation};
+use levels::{Failure, Mistake, NodeState, Step, Violation};
 use reports::locale::Locale;
 use reports::{Table, Text, Tone, say};
 

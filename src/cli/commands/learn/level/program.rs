@@ -7,7 +7,7 @@ use std::thread;
 use std::time::Duration;
 
 use indicatif::ProgressBar;
-use levels::internal::{Answer, CASES, Level, Progress, Test, Verdict};
+use levels::{Answer, CASES, Level, Progress, Test, Verdict};
 use scenarios::limits;
 use serde_json::Value;
 

@@ -1,7 +1,7 @@
 //! At which moments `swarm-sim storm FILE` has tried faults, and at which it has not.
 use reports::counted;
 use reports::phrases::joined;
-use scenarios::storm::internal::{PointCoverage, Report, Share, Window, exact_seconds};
+use storms::around::{PointCoverage, Report, Share, Window, exact_seconds};
 use serde_json::{Value, json};
 use sim_core::kernel::SimTime;
 

@@ -2,8 +2,7 @@
 use reports::counted;
 use scenarios::known_images;
 use scenarios::profile::{Answer, Clue};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedSet;
+use sim_core::kernel::{SortIndirect, SortedSet};
 use sim_core::model::ServiceSpec;
 
 use super::{ColdStart, may_search_for_image, unseen_loops};

@@ -1,10 +1,11 @@
 //! The sentences about the cause of a row, and about where its time went.
-use docker_commands::internal::unknown::may_have_placeholder;
+use docker_commands::unknown::may_have_placeholder;
 use reports::{counted, plural};
 use scenarios::known_images;
 use scenarios::profile::names::is_store;
 use scenarios::profile::{Clue, Data};
-use sim_core::internal::obstacles::{Obstacle, ObstacleKind, PlacementFilter, UpdateReaction};
+use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter};
+use sim_core::metrics::obstacles::UpdateReaction;
 use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::fact::NeedReaction;
 use sim_core::model::{Failure, OomScope, ServiceMode};

@@ -1,12 +1,11 @@
 //! Finds the audit's fix for what costs each site most, and runs the year again with it.
-use reports::internal::{SiteCost, SiteFix, SiteFixes, SiteImpact, SiteMeter, SiteObstacle};
-use scenarios::internal::{Meter, Share, work};
+use reports::analysis::sites::availability::{SiteCost, SiteImpact, SiteMeter, SiteObstacle};
+use reports::analysis::sites::fixes::{SiteFix, SiteFixes};
+use scenarios::budget::{Meter, Share, work};
 use scenarios::runner::{self, RunOptions, RunOutcome, StateHashes};
 use scenarios::{Cluster, Scenario, ScenarioOptions};
-use sim_core::internal::SortIndirect;
-use sim_core::internal::measure::Ratio;
-use sim_core::internal::obstacles::ObstacleKind;
-use sim_core::kernel::{SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SortIndirect, Ratio, SimTime, SortedMap, SortedSet};
+use sim_core::model::obstacle::ObstacleKind;
 use sim_core::model::FailureCause;
 use sim_core::record::Keep;
 

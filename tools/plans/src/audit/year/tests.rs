@@ -4,8 +4,9 @@
 //! `STACKS=200` chooses the number of stacks.
 use std::ops::Range;
 
-use reports::internal::{Leadership, SiteImpact, SiteMeter};
-use scenarios::internal::Meter;
+use reports::analysis::leadership::Leadership;
+use reports::analysis::sites::availability::{SiteImpact, SiteMeter};
+use scenarios::budget::Meter;
 use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
 use scenarios::{Scenario, ScenarioOptions};
 use sim_core::kernel::{SimTime, Stream};

@@ -1,5 +1,5 @@
 //! Certificates that have expired, or will soon. The API shows only the date of the root certificate.
-use scenarios::dump::internal::ErrorClass;
+use dumps::errors::ErrorClass;
 
 use crate::doctor::Topic;
 use crate::doctor::case::{Case, DAY};

@@ -3,13 +3,15 @@
 //! A repair corrects a constraint or labels a node. It never just drops a constraint, which would let tasks onto the very nodes
 //! that it was written to exclude.
 use reports::WritableMount;
-use reports::internal::{ConstraintSets, Mismatch};
+use reports::analysis::constraint_sets::{ConstraintSets, Mismatch};
 use reports::locale::Locale;
 use scenarios::Cluster;
-use scenarios::advice::internal::{Evidence, repairs_for};
-use scenarios::dump::DumpedNode;
-use scenarios::dump::internal::{Secret, ServiceHistory};
-use sim_core::internal::obstacles::PlacementFilter;
+use advice::evidence::Evidence;
+use advice::repairs::repairs_for;
+use dumps::DumpedNode;
+use dumps::secrets::Secret;
+use dumps::history::ServiceHistory;
+use sim_core::model::obstacle::PlacementFilter;
 use sim_core::kernel::SortedSet;
 use sim_core::model::HostId;
 use sim_core::model::constraint::{self, Constraint, Operator};

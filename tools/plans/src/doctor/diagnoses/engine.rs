@@ -1,5 +1,5 @@
 //! The engine that was asked does not take part in the swarm.
-use scenarios::dump::internal::ErrorClass;
+use dumps::errors::ErrorClass;
 
 use super::{certificates, messages};
 use crate::doctor::Topic;

@@ -1,9 +1,10 @@
 //! Programs that exit, are unhealthy or are killed.
-use scenarios::advice::internal::Evidence;
-use scenarios::dump::internal::{Condition, ErrorClass, ServiceHistory, TaskRecord};
+use advice::evidence::Evidence;
+use dumps::history::{Condition, ServiceHistory, TaskRecord};
+use dumps::errors::ErrorClass;
 use scenarios::known_images;
-use sim_core::internal::LOOP_LENGTH_MIN;
-use sim_core::internal::obstacles::{Obstacle, ObstacleKind, Rejection};
+use sim_core::record::restart_loops::LOOP_LENGTH_MIN;
+use sim_core::model::obstacle::{Obstacle, ObstacleKind, Rejection};
 use sim_core::model::spec::{DEFAULT_RESTART_DELAY, HealthConfig};
 use sim_core::model::task::NonZeroExit;
 use sim_core::model::{OomScope, TaskState};

@@ -1,9 +1,10 @@
 //! The filters of the scheduler, and what gets a task past each.
 use scenarios::Cluster;
-use scenarios::advice::keeps_data;
-use scenarios::dump::internal::{ErrorClass, ServiceHistory, TaskRecord, is_away};
-use sim_core::internal::image_key;
-use sim_core::internal::obstacles::{Obstacle, PlacementFilter, PlacementRefusal};
+use advice::keeps_data;
+use dumps::errors::ErrorClass;
+use dumps::history::{ServiceHistory, TaskRecord, is_away};
+use sim_core::model::setup::by_image::image_key;
+use sim_core::model::obstacle::{Obstacle, PlacementFilter, PlacementRefusal};
 use sim_core::model::{HostId, PortConfig, PublishMode, Task, TaskState};
 
 use super::nearest::Nearest;

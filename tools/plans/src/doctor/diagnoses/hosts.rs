@@ -1,5 +1,5 @@
 //! What is wrong with the host of a task.
-use scenarios::dump::internal::ErrorClass;
+use dumps::errors::ErrorClass;
 
 use super::exits;
 use crate::doctor::case::Case;

@@ -1,5 +1,5 @@
 //! Jobs that wait for a task on a lost node (spec orchestration 11.4).
-use sim_core::internal::obstacles::Obstacle;
+use sim_core::model::obstacle::Obstacle;
 use sim_core::model::HostId;
 
 use crate::doctor::draft::{Advice, Draft, Kind};

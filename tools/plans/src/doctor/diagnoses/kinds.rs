@@ -1,5 +1,6 @@
 //! All kinds of diagnoses, and their page in the manual.
-use scenarios::dump::internal::{ErrorClass, ServiceHistory, TaskRecord};
+use dumps::errors::ErrorClass;
+use dumps::history::{ServiceHistory, TaskRecord};
 
 use super::{
     certificates, counts, engine, exits, filters, hosts, jobs, leader, leftovers, messages, mounts, nodes,

@@ -1,7 +1,7 @@
 //! The repair that gives a node the labels that constraints ask for.
 use scenarios::Cluster;
-use scenarios::dump::DumpedNode;
-use scenarios::dump::internal::{ServiceHistory, is_away};
+use dumps::DumpedNode;
+use dumps::history::{ServiceHistory, is_away};
 use sim_core::kernel::SortedSet;
 use sim_core::model::Node;
 use sim_core::model::constraint::{Constraint, Operator, label_name};

@@ -1,7 +1,7 @@
 //! The swarm has no leader.
 use scenarios::Cluster;
 use scenarios::cluster::secs;
-use scenarios::dump::internal::ErrorClass;
+use dumps::errors::ErrorClass;
 
 use crate::doctor::case::Case;
 use crate::doctor::copy;

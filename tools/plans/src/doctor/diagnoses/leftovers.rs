@@ -1,7 +1,7 @@
 //! Replicas in which several versions keep running, because updates with start-first were paused.
 use std::time::Duration;
 
-use scenarios::dump::internal::{ReplicaHistory, ServiceHistory};
+use dumps::history::{ReplicaHistory, ServiceHistory};
 
 use crate::doctor::Topic;
 use crate::doctor::case::Case;

@@ -1,6 +1,7 @@
 //! Messages of the client and of the engine's log. Only pasted text shows them.
-use scenarios::dump::internal::{ErrorClass, obstacle_of_state};
-use sim_core::internal::FailureScope;
+use dumps::errors::ErrorClass;
+use dumps::obstacles::obstacle_of_state;
+use sim_core::model::initial_state::FailureScope;
 use sim_core::model::TaskState;
 
 use super::{exits, kinds, stuck};

@@ -1,5 +1,6 @@
 //! Mounts that a node cannot make.
-use scenarios::dump::internal::{ErrorClass, TaskRecord, is_away};
+use dumps::errors::ErrorClass;
+use dumps::history::{TaskRecord, is_away};
 
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::group::Group;

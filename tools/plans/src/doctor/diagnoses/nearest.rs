@@ -6,10 +6,9 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 
 use scenarios::Cluster;
-use sim_core::internal::obstacles::{Obstacle, PlacementFilter};
+use sim_core::model::obstacle::{Obstacle, PlacementFilter};
 use sim_core::kernel::SortedMap;
-use sim_core::model::{Availability, HostId, TaskId, TaskState};
-use sim_core::model::{GenericResource, NodeRole, Setup, Task};
+use sim_core::model::{Availability, HostId, TaskId, TaskState, GenericResource, NodeRole, Setup, Task};
 
 use super::nodes::successor;
 use crate::doctor::case::Case;

@@ -2,10 +2,11 @@
 use std::net::IpAddr;
 
 use reports::plural;
-use scenarios::dump::DumpedNode;
-use scenarios::dump::internal::{ErrorClass, ServiceHistory, is_away};
-use sim_core::internal::SortIndirect;
-use sim_core::internal::obstacles::ObstacleKind;
+use dumps::DumpedNode;
+use dumps::errors::ErrorClass;
+use dumps::history::{ServiceHistory, is_away};
+use sim_core::kernel::SortIndirect;
+use sim_core::model::obstacle::ObstacleKind;
 use sim_core::model::TaskState;
 
 use super::{leader, quorum};

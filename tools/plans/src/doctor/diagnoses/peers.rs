@@ -1,6 +1,6 @@
 //! Nodes that are Ready, but with which the engine does not gossip.
-use scenarios::dump::DumpedNode;
-use sim_core::internal::SortIndirect;
+use dumps::DumpedNode;
+use sim_core::kernel::SortIndirect;
 
 use crate::doctor::Topic;
 use crate::doctor::case::Case;

@@ -1,8 +1,8 @@
 //! Ports in host mode that something has of which the scheduler knows nothing.
-use scenarios::dump::internal::{ErrorClass, ServiceHistory};
-use sim_core::internal::obstacles::{Obstacle, Rejection};
-use sim_core::model::PortConfig;
-use sim_core::model::PublishMode;
+use dumps::errors::ErrorClass;
+use dumps::history::ServiceHistory;
+use sim_core::model::obstacle::{Obstacle, Rejection};
+use sim_core::model::{PortConfig, PublishMode};
 
 use crate::doctor::Topic;
 use crate::doctor::draft::{Advice, Candidate, Draft, Kind};

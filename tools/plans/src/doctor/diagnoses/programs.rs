@@ -1,5 +1,5 @@
 //! Errors in the logs of programs that often have their cause in the swarm. Only pasted text shows them.
-use scenarios::dump::internal::ErrorClass;
+use dumps::errors::ErrorClass;
 
 use crate::doctor::Topic;
 use crate::doctor::draft::{Advice, Kind};

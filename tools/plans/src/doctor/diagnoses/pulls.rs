@@ -1,6 +1,7 @@
 //! Images that a node cannot pull.
-use scenarios::dump::internal::{ErrorClass, TaskRecord};
-use sim_core::internal::obstacles::Obstacle;
+use dumps::errors::ErrorClass;
+use dumps::history::TaskRecord;
+use sim_core::model::obstacle::Obstacle;
 
 use crate::doctor::case::Case;
 use crate::doctor::draft::{Advice, Candidate, Draft, Kind, Support};

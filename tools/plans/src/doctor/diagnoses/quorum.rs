@@ -1,5 +1,5 @@
 //! One more loss would end the quorum. A single manager is taken to be meant.
-use scenarios::dump::DumpedNode;
+use dumps::DumpedNode;
 
 use crate::doctor::Topic;
 use crate::doctor::case::Case;

@@ -1,6 +1,7 @@
 //! Nodes that have rejected the tasks of a service, whose replicas then went elsewhere.
-use scenarios::dump::internal::{ErrorClass, ServiceHistory, TaskRecord};
-use sim_core::internal::LOOP_LENGTH_MIN;
+use dumps::errors::ErrorClass;
+use dumps::history::{ServiceHistory, TaskRecord};
+use sim_core::record::restart_loops::LOOP_LENGTH_MIN;
 use sim_core::kernel::SortedMap;
 
 use super::{kinds, updates};

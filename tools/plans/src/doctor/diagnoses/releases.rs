@@ -19,7 +19,7 @@ pub(super) const ENGINE: Kind = Kind {
 pub(super) const CLIENT: Kind = Kind {
     code: "version-conflict",
     topic: Topic::Routes,
-    errors: &[scenarios::dump::internal::ErrorClass::OldClient],
+    errors: &[dumps::errors::ErrorClass::OldClient],
     text: "A client asks for a version of the Engine API that the engine no longer has.",
     causes: &[(
         "Engine 29 has raised the minimum. A client may be old, or have an old version in `DOCKER_API_VERSION`. Traefik before 3.6.1 and 2.11.31 is such a client, and then finds no routes.",

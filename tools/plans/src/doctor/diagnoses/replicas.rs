@@ -2,9 +2,10 @@
 use std::time::Duration;
 
 use scenarios::Cluster;
-use scenarios::dump::internal::{Condition, ErrorClass, ServiceHistory, TaskRecord, is_away};
-use sim_core::internal::FailureScope;
-use sim_core::internal::obstacles::{ObstacleKind, PlacementFilter};
+use dumps::history::{Condition, ServiceHistory, TaskRecord, is_away};
+use dumps::errors::ErrorClass;
+use sim_core::model::initial_state::FailureScope;
+use sim_core::model::obstacle::{ObstacleKind, PlacementFilter};
 use sim_core::kernel::SortedMap;
 use sim_core::model::TaskState;
 

@@ -1,10 +1,10 @@
 //! Tasks that have ended, and that the restart policy does not replace.
 use reports::counted;
-use scenarios::advice::internal::Evidence;
-use scenarios::dump::internal::ErrorClass;
+use advice::evidence::Evidence;
+use dumps::errors::ErrorClass;
 use scenarios::profile::Profile;
 use sim_core::RestartRefusal;
-use sim_core::internal::obstacles::{Obstacle, ObstacleKind};
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::model::TaskState;
 
 use crate::doctor::case::{Case, DAY};

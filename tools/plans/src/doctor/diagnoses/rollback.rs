@@ -1,7 +1,8 @@
 //! Going back from an update that has failed, if that cannot harm data.
-use scenarios::advice::{DataRisk, keeps_data};
-use scenarios::dump::internal::{ErrorClass, ReplicaHistory, ServiceHistory, TaskRecord};
-use sim_core::internal::FailureScope;
+use advice::{DataRisk, keeps_data};
+use dumps::errors::ErrorClass;
+use dumps::history::{ReplicaHistory, ServiceHistory, TaskRecord};
+use sim_core::model::initial_state::FailureScope;
 use sim_core::model::UpdateState;
 use stacks::api::ContainerSpec;
 

@@ -1,7 +1,8 @@
 //! Routes that a proxy drops or cannot follow, and other ways to a service that its settings close.
 use scenarios::known_images;
 use scenarios::sites::{Source, label_proxy, published_ports, request_sources};
-use sim_core::internal::traefik::{ENABLE, PORT, Section, TraefikLabels};
+use sim_core::proxy::traefik::keys::{ENABLE, PORT, Section};
+use sim_core::proxy::traefik::labels::TraefikLabels;
 use sim_core::proxy::Reviewer;
 
 use crate::doctor::Topic;

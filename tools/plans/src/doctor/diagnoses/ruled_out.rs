@@ -2,7 +2,7 @@
 //!
 //! A [`Kind`] lists all that its error can mean, for the manual and for pasted text. Each kind with a cause that presumes a
 //! setting has a function here, unless its own file always replaces that cause.
-use scenarios::dump::internal::{ServiceHistory, TaskRecord};
+use dumps::history::{ServiceHistory, TaskRecord};
 use stacks::api::{PortConfig, TaskSpec};
 
 use super::{exits, filters, hosts, mounts, ports, starts, stuck};

@@ -1,7 +1,7 @@
 //! Services that lack tasks, and have no other diagnosis. Each gets a row, or a stated reason why that is harmless.
 use std::time::Duration;
 
-use scenarios::dump::internal::{Condition, ReplicaHistory, ServiceHistory, TaskRecord};
+use dumps::history::{Condition, ReplicaHistory, ServiceHistory, TaskRecord};
 use sim_core::model::TaskState;
 
 use super::counts;

@@ -1,5 +1,5 @@
 //! Stack files that `docker stack deploy` has refused. Only pasted text shows them.
-use scenarios::dump::internal::ErrorClass;
+use dumps::errors::ErrorClass;
 
 use crate::doctor::Topic;
 use crate::doctor::draft::{Advice, Kind};

@@ -1,7 +1,7 @@
 //! Nodes that are Ready, but keep losing their tasks.
 use std::time::Duration;
 
-use scenarios::dump::DumpedNode;
+use dumps::DumpedNode;
 use sim_core::model::TaskState;
 
 use crate::doctor::case::{Case, DAY};
@@ -13,7 +13,7 @@ use crate::words::{age, distinct, list};
 pub(super) const KIND: Kind = Kind {
     code: "node-loses-tasks",
     topic: Topic::Nodes,
-    errors: &[scenarios::dump::internal::ErrorClass::MissedHeartbeat],
+    errors: &[dumps::errors::ErrorClass::MissedHeartbeat],
     text: "The managers miss the heartbeats of {nodes} now and then, and replace its tasks.",
     causes: &[
         (

@@ -1,6 +1,7 @@
 //! Containers that the engine does not create or start.
-use scenarios::dump::internal::{ErrorClass, TaskRecord};
-use sim_core::internal::obstacles::{Obstacle, Rejection};
+use dumps::errors::ErrorClass;
+use dumps::history::TaskRecord;
+use sim_core::model::obstacle::{Obstacle, Rejection};
 
 use crate::doctor::{Repair, Topic, shell};
 use stacks::api::FileTarget;

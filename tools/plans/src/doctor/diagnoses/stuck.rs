@@ -1,6 +1,6 @@
 //! Tasks that stay in a state before Running although no filter of the scheduler is in their way.
-use scenarios::dump::DumpedNetwork;
-use sim_core::internal::obstacles::{Obstacle, ObstacleKind};
+use dumps::DumpedNetwork;
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::model::TaskState;
 
 use crate::doctor::Topic;

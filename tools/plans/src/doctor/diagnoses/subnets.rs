@@ -1,7 +1,9 @@
 //! Networks without a free address.
-use scenarios::dump::internal::{ErrorClass, ServiceHistory, VXLAN_OPTION, unused_name};
-use scenarios::dump::{Dump, DumpedNetwork};
-use sim_core::internal::obstacles::Obstacle;
+use dumps::errors::ErrorClass;
+use dumps::history::ServiceHistory;
+use dumps::objects::{VXLAN_OPTION, unused_name};
+use dumps::{Dump, DumpedNetwork};
+use sim_core::model::obstacle::Obstacle;
 use sim_core::kernel::SortedSet;
 use sim_core::model::{PublishMode, TaskState};
 

@@ -1,6 +1,7 @@
 //! An engine that does not answer, for everything or for a part of the cluster.
-use scenarios::dump::internal::{Part, ServiceHistory};
-use scenarios::dump::{DumpedNode, DumpedTask};
+use dumps::unread::Part;
+use dumps::history::ServiceHistory;
+use dumps::{DumpedNode, DumpedTask};
 
 use crate::doctor::Topic;
 use crate::doctor::case::{Case, wanted};

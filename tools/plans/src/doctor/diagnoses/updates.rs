@@ -1,9 +1,10 @@
 //! Updates that are paused, stuck or rolled back. If tasks fail or wait now, their row says this.
 use std::time::Duration;
 
-use scenarios::dump::internal::{ErrorClass, ServiceHistory, TaskRecord};
-use sim_core::internal::RestartLoop;
-use sim_core::internal::obstacles::ObstacleKind;
+use dumps::errors::ErrorClass;
+use dumps::history::{ServiceHistory, TaskRecord};
+use sim_core::record::restart_loops::RestartLoop;
+use sim_core::model::obstacle::ObstacleKind;
 use sim_core::model::{TaskState, UpdateState};
 
 use super::{kinds, rollback};

@@ -1,10 +1,11 @@
 //! Replicas that run without their earlier data, or write to the same files.
-use scenarios::dump::DumpedNode;
-use scenarios::dump::internal::{ReplicaHistory, Secret, ServiceHistory, TaskRecord, is_away};
+use dumps::DumpedNode;
+use dumps::history::{ReplicaHistory, ServiceHistory, TaskRecord, is_away};
+use dumps::secrets::Secret;
 use scenarios::{Cluster, known_images};
-use sim_core::internal::{LOOP_LENGTH_MIN, unix_path};
+use sim_core::record::restart_loops::LOOP_LENGTH_MIN;
+use sim_core::model::{unix_path, DataCertainty, Storage, TaskState};
 use sim_core::model::setup::SecondWriter;
-use sim_core::model::{DataCertainty, Storage, TaskState};
 
 use super::rollback;
 use crate::doctor::case::{Case, DAY, MOVE_AGE_MAX};

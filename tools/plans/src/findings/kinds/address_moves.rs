@@ -1,6 +1,6 @@
 //! A port in host mode answers on the nodes of its tasks only, and a task moves to another node.
 use reports::plural;
-use sim_core::internal::SetOperations;
+use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::model::PublishMode;
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic, how_often};

@@ -1,8 +1,8 @@
 //! The command of a health check cannot pass. Runs show that for a closed port, and the rest follows from rules.
 use scenarios::health_checks;
-use shell::internal::Call;
-use sim_core::internal::SortIndirect;
-use sim_core::internal::traefik::TraefikLabels;
+use shell::Call;
+use sim_core::kernel::SortIndirect;
+use sim_core::proxy::traefik::labels::TraefikLabels;
 use sim_core::model::{HostId, ServiceSpec, TransportProtocol};
 
 use crate::findings::commands::{self, file_name};

@@ -1,6 +1,6 @@
 //! A new task cannot open its data.
 use sim_core::DataNote;
-use sim_core::internal::SetOperations;
+use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::model::DataEvent;
 use sim_core::model::setup::SecondWriter;
 

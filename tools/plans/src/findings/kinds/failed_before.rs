@@ -1,5 +1,5 @@
 //! A service gets settings with which its tasks have failed before.
-use sim_core::internal::FailureScope;
+use sim_core::model::initial_state::FailureScope;
 use sim_core::model::ServiceSpec;
 
 use crate::fields::Field;

@@ -1,5 +1,5 @@
 //! A service that can run on several nodes has an image that was probably built on the machine that deploys, and never pushed.
-use scenarios::dump::Dump;
+use dumps::Dump;
 use scenarios::profile::{Answer, Clue, local_image};
 use sim_core::kernel::SortedSet;
 use sim_core::model::HostId;

@@ -1,6 +1,6 @@
 //! A service only migrates a database, and its restart policy starts it again whenever it has finished.
 use scenarios::profile::names::has_word;
-use shell::internal::outline_of_check;
+use shell::outline_of_check;
 use sim_core::model::setup::image_name;
 
 use crate::findings::commands::{self, file_name};

@@ -1,6 +1,6 @@
 //! A service never gets all its tasks.
 use reports::{counted, plural};
-use sim_core::internal::RestartLoop;
+use sim_core::record::restart_loops::RestartLoop;
 use sim_core::model::UpdateState;
 
 use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, causes, claim, rollout};

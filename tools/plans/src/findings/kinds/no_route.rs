@@ -4,8 +4,9 @@ mod hosts;
 mod middlewares;
 
 use reports::proxy_sentence;
-use scenarios::dump::internal::{is_readable_label, readable_name};
-use sim_core::internal::traefik::{ENABLE, PORT, Section, Spelling, TraefikLabels};
+use dumps::secrets::{is_readable_label, readable_name};
+use sim_core::proxy::traefik::keys::{ENABLE, PORT, Section, Spelling};
+use sim_core::proxy::traefik::labels::TraefikLabels;
 use sim_core::kernel::SortedSet;
 use sim_core::model::ProxyProblem;
 use sim_core::model::command::ServiceCreate;

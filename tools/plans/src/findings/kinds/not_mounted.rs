@@ -1,5 +1,5 @@
 //! A service names a file that it does not get, or loses one that it had.
-use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortIndirect;
 use sim_core::model::spec::MountKind;
 use sim_core::model::{ContainerSpec, FileKind};
 

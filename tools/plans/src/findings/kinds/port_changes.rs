@@ -1,7 +1,7 @@
 //! A service no longer publishes a port, and publishes another one in its place.
 use reports::plural;
 use scenarios::sites::Way;
-use sim_core::internal::SetOperations;
+use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::SortedSet;
 use sim_core::model::{PublishMode, ServiceSpec, TransportProtocol};
 

@@ -1,5 +1,6 @@
 //! The proxy is in another of the given stacks, and a service that asks for it is on none of its networks.
-use sim_core::internal::traefik::{Section, TraefikLabels};
+use sim_core::proxy::traefik::keys::Section;
+use sim_core::proxy::traefik::labels::TraefikLabels;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{ProxyKind, ProxySetup};
 use sim_core::proxy::requests_for;

@@ -1,6 +1,8 @@
 //! The proxy has a route to a service, and uses an address that it cannot reach.
-use sim_core::internal::SortIndirect;
-use sim_core::internal::traefik::{Spelling, TraefikLabels, Version};
+use sim_core::kernel::SortIndirect;
+use sim_core::proxy::traefik::keys::Spelling;
+use sim_core::proxy::traefik::labels::TraefikLabels;
+use sim_core::proxy::traefik::version::Version;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::ProxyKind;
 use sim_core::model::{ProxyProblem, PublishMode};

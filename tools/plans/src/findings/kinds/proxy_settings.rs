@@ -4,7 +4,7 @@ mod providers;
 use reports::proxy_sentence;
 use scenarios::known_images;
 use scenarios::suggest::closest;
-use sim_core::internal::traefik::{ENABLE, Spelling};
+use sim_core::proxy::traefik::keys::{ENABLE, Spelling};
 use sim_core::model::ProxyProblem;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::constraint::Constraint;

@@ -1,5 +1,5 @@
 //! A route that worked is gone, or now depends on something that the plan cannot check. That may be intended.
-use sim_core::internal::traefik::{ENABLE, Section};
+use sim_core::proxy::traefik::keys::{ENABLE, Section};
 use sim_core::kernel::SortedSet;
 use sim_core::model::setup::RequestUrl;
 use sim_core::proxy::{DeclaredRoute, RouteKind};

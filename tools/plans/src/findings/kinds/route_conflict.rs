@@ -1,5 +1,5 @@
 //! Several services use one name in their labels, or ask for the same requests.
-use sim_core::internal::traefik::Section;
+use sim_core::proxy::traefik::keys::Section;
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::ProxyProblem;
 use sim_core::model::setup::{ProxyKind, image_name};

@@ -1,5 +1,5 @@
 //! The name or the value of an environment variable looks like a mistake.
-use scenarios::dump::internal::is_wrapped_line;
+use dumps::secrets::is_wrapped_line;
 use scenarios::known_images::tag_of;
 use sim_core::kernel::SortedSet;
 

@@ -1,5 +1,5 @@
 //! Tasks that go, or may go, to another node than their data.
-use sim_core::internal::SetOperations;
+use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::SortedSet;
 use sim_core::model::constraint::{Constraint, Operator};
 use sim_core::model::{ServiceSpec, Storage};

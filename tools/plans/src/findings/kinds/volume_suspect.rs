@@ -1,5 +1,5 @@
 //! A named volume has a driver that is not for volumes, or is mounted where a file is expected.
-use sim_core::internal::unix_path;
+use sim_core::model::unix_path;
 use sim_core::model::spec::{Mount, MountKind};
 
 use crate::findings::Proof;

@@ -1,8 +1,7 @@
 //! The proxies of a layout, and what each notices about the services whose labels are for it.
 use scenarios::known_images;
 use scenarios::sites::label_proxy;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedSet;
+use sim_core::kernel::{SortIndirect, SortedSet};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{ProxyKind, ProxySetup, image_name};
 use sim_core::model::{ContainerSpec, Labels, ProxyProblem};

@@ -1,5 +1,5 @@
 //! An assumed cluster as a dump would describe it, so that it can be written as a scenario.
-use scenarios::dump::{Dump, DumpedNetwork, DumpedNode, DumpedService, DumpedTask};
+use dumps::{Dump, DumpedNetwork, DumpedNode, DumpedService, DumpedTask};
 use scenarios::sites::{Port, published_ports};
 use serde_json::{Map, Value, json};
 use sim_core::kernel::SortedSet;

@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use reports::WritableMount;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::constraint::{Operator, label_name};
 use sim_core::model::setup::{HostSetup, SwarmPart};

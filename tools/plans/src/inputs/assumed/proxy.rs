@@ -3,14 +3,12 @@ use std::sync::Arc;
 
 use scenarios::known_images;
 use scenarios::sites::{ASSUMED_PREFIX, label_proxy, published_ports};
-use sim_core::internal::traefik::{PORT, Section, TraefikLabels};
+use sim_core::proxy::traefik::keys::{PORT, Section};
+use sim_core::proxy::traefik::labels::TraefikLabels;
 use sim_core::kernel::SortedSet;
 use sim_core::model::command::{ClientWait, NetworkReference, ServiceCreate, StackDeploy};
 use sim_core::model::setup::{ExistingService, ExistingTask, ImageSetup, ProxyKind, ProxySetup, SwarmPart};
-use sim_core::model::{
-    Annotations, Availability, ContainerSpec, EndpointSpec, Labels, Placement, PortConfig, PublishMode,
-    ServiceMode, ServiceSpec, Setup, TaskSpec, TaskState,
-};
+use sim_core::model::{Annotations, Availability, ContainerSpec, EndpointSpec, Labels, Placement, PortConfig, PublishMode, ServiceMode, ServiceSpec, Setup, TaskSpec, TaskState};
 use sim_core::proxy::{poll_interval, requests_for};
 
 use crate::assumption::Assumption;

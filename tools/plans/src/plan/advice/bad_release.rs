@@ -1,6 +1,6 @@
 //! What keeps a service answering if its new image is missing or broken.
-use scenarios::advice::internal::Verdict;
-use scenarios::advice::{ServiceOption, Symptom};
+use advice::search::Verdict;
+use advice::{ServiceOption, Symptom};
 use sim_core::kernel::SortedMap;
 
 use super::confirm::{Goal, together};

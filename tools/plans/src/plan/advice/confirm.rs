@@ -1,5 +1,5 @@
 //! The last trial of advice: the edited files are deployed, and all kinds of findings judge the result.
-use scenarios::advice::internal::{Measurement, Verdict, confirm};
+use advice::search::{Measurement, Verdict, confirm};
 use sim_core::model::command::StackDeploy;
 
 use super::files::{Edited, Files, Patch, Unwritten};

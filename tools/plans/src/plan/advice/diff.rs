@@ -1,8 +1,8 @@
 //! An edit as a unified diff that `git apply` and `patch -p1` take, without lines that may contain a secret.
 use std::ops::Range;
 
-use scenarios::edit::internal::{Splice, apply};
-use sim_core::internal::SortIndirect;
+use scenarios::edit::editor::{Splice, apply};
+use sim_core::kernel::SortIndirect;
 
 use super::document::StackDocument;
 
@@ -23,7 +23,7 @@ pub(super) fn unified(document: &StackDocument<'_>, splices: &[&Splice]) -> Opti
     let is_close = |first: &Change, second: &Change| {
         second.old.start - first.old.end <= 2 * CONTEXT && may_show(first.old.end..second.old.start)
     };
-    let name = stacks::internal::path_text(document.name.as_ref());
+    let name = stacks::paths::path_text(document.name.as_ref());
     let name = name.trim_start_matches("./").trim_start_matches('/');
     let tab = if name.contains(' ') { "\t" } else { "" };
     let mut diff = format!("--- a/{name}{tab}\n+++ b/{name}{tab}\n");

@@ -1,8 +1,8 @@
 //! A stack file that is being edited, and which of its lines may be shown.
 use std::ops::Deref;
 
-use scenarios::dump::internal::may_be_shown;
-use scenarios::edit::internal::{Document, ROOT};
+use dumps::secrets::may_be_shown;
+use scenarios::edit::document::{Document, ROOT};
 use sim_core::kernel::SortedSet;
 use stacks::StackFile;
 use stacks::syntax::Form;

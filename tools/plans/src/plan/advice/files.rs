@@ -2,8 +2,9 @@
 use std::cell::OnceCell;
 use std::sync::Arc;
 
-use scenarios::dump::internal::may_be_shown;
-use scenarios::edit::internal::{self as edit, Edit, New, ROOT, Splice, Style, quoted};
+use dumps::secrets::may_be_shown;
+use scenarios::edit::editor::{apply, put, Edit, New, Splice, Style, quoted};
+use scenarios::edit::document::ROOT;
 use sim_core::model::command::{ServiceCreate, StackDeploy};
 use stacks::syntax::version_needed;
 use stacks::{Client, StackFile};
@@ -155,7 +156,7 @@ impl<'a> Files<'a> {
     fn place(&self, remedy: &Remedy) -> Option<Patch> {
         let document = self.document()?;
         let mut wanted = Vec::new();
-        remedy.steps.iter().for_each(|step| edit::put(&mut wanted, &path(remedy, step), value(step)));
+        remedy.steps.iter().for_each(|step| put(&mut wanted, &path(remedy, step), value(step)));
         let style = Style::Stack {
             is_json: document.name.ends_with(".json"),
             may_show: &|line| document.may_show(line),
@@ -175,7 +176,7 @@ impl<'a> Files<'a> {
         let raised = raise_version(document, version)?;
         let splices = patches.iter().flat_map(|(_, patch)| &patch.edit.splices);
         files.last_mut()?.contents =
-            edit::apply(document.text, 0, &splices.chain(&raised).collect::<Vec<_>>())?.into_bytes();
+            apply(document.text, 0, &splices.chain(&raised).collect::<Vec<_>>())?.into_bytes();
         let before = self.unedited()?;
         let deploy = self.read(&files)?;
         let is_intended = |(old, new): (&ServiceCreate, &ServiceCreate)| match patches

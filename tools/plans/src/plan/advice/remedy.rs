@@ -1,12 +1,12 @@
-//! Which rules of [`scenarios::advice`] can help a service, and the settings that they give it.
+//! Which rules of [`advice`] can help a service, and the settings that they give it.
 use std::sync::Arc;
 
-use scenarios::advice::internal::named::STOP_FIRST;
-use scenarios::advice::internal::repairs_for;
-use scenarios::advice::{RULES, Rule, ServiceOption, SettingValue, Symptom};
-use scenarios::edit::internal::quoted;
+use advice::rules::named::STOP_FIRST;
+use advice::repairs::repairs_for;
+use advice::{RULES, Rule, ServiceOption, SettingValue, Symptom};
+use scenarios::edit::editor::quoted;
 use scenarios::sites::{Route, Source, request_sources};
-use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortIndirect;
 use sim_core::model::command::{ServiceCreate, StackDeploy};
 use sim_core::model::{HostId, ServiceSpec};
 

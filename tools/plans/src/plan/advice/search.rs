@@ -4,10 +4,9 @@
 use std::cmp::Reverse;
 use std::sync::Arc;
 
-use scenarios::advice::internal::{Experiment, Subject, search};
-use scenarios::advice::{Rule, ServiceOption, Symptom};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::{SimDuration, SortedSet};
+use advice::search::{Experiment, Subject, search};
+use advice::{Rule, ServiceOption, Symptom};
+use sim_core::kernel::{SortIndirect, SimDuration, SortedSet};
 
 use super::remedy::{Drafter, Remedy, sets, sets_label, with_remedies};
 use crate::inputs::Prepared;
@@ -28,7 +27,7 @@ pub(super) enum Persistence {
 }
 
 /// The impact of a deployment on a service, in the worst of some runs. A negligible loss of requests counts as none.
-pub(super) type Impact = reports::internal::Impact<Persistence>;
+pub(super) type Impact = reports::analysis::impact::Impact<Persistence>;
 
 /// The worst impact on a service in any run. It is unresolved unless the service has converged in each run.
 pub(super) fn impact(runs: &Runs<'_>, service: &str) -> Impact {

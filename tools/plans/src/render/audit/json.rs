@@ -1,7 +1,8 @@
 //! An audit for programs.
-use reports::internal::{Site, breakdown_json};
+use reports::analysis::sites::Site;
+use reports::formats::obstacles::breakdown_json;
 use serde_json::{Value, json};
-use sim_core::internal::obstacles::ObstacleKind;
+use sim_core::model::obstacle::ObstacleKind;
 use sim_core::kernel::SimDuration;
 
 use crate::audit::{Audit, ProfileText, Risk, RiskCase, SingleNode};

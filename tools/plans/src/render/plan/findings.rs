@@ -3,7 +3,7 @@ use std::cmp::Reverse;
 
 use reports::{counted, plural};
 use serde_json::json;
-use sim_core::internal::SortIndirect;
+use sim_core::kernel::SortIndirect;
 
 use super::Detail;
 use super::standing::by_kind;

@@ -1,5 +1,5 @@
 //! A plan as JSON. Times are in nanoseconds from the deployment on.
-use reports::internal::breakdown_json;
+use reports::formats::obstacles::breakdown_json;
 use scenarios::sites::Site;
 use serde_json::{Map, Value, json};
 

@@ -1,8 +1,7 @@
 //! The sites of a stack in a few lines.
 use reports::document::Block;
 use reports::locale::Locale;
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SortedSet;
+use sim_core::kernel::{SortIndirect, SortedSet};
 
 use super::Detail;
 use crate::plan::PlanReport;

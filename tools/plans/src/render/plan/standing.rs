@@ -1,7 +1,6 @@
 //! What is not news, in few words: the findings that any update has too, and what a bad release would do.
 use reports::{counted, plural};
-use sim_core::internal::SortIndirect;
-use sim_core::kernel::SimDuration;
+use sim_core::kernel::{SortIndirect, SimDuration};
 
 use super::summary::{ASSUMED_NODES, ASSUMED_TIMES};
 use crate::findings::{ReportedFinding, Setting, Topic, kinds, summarize_settings};

@@ -1,6 +1,6 @@
 //! Routers that use a middleware which does not exist, or which only another stack or a file can define.
 use scenarios::suggest::closest;
-use sim_core::internal::traefik::Section;
+use sim_core::proxy::traefik::keys::Section;
 use sim_core::kernel::SortedSet;
 use sim_core::model::ProxyProblem;
 use sim_core::proxy::{DeclaredRoute, RouteKind};

@@ -1,2 +1,0 @@
-//! Names of earlier versions, kept so that existing programs still compile.
-pub use crate::Placeholders as StandIns;

@@ -1,0 +1,166 @@
+//! The inputs that a scenario file declares, with their lines. After a run, `untested` lists those that had no effect.
+use std::ops::Range;
+use std::sync::Arc;
+
+use reports::analysis::untested::{Untested, UntestedKind};
+use reports::locale::Locale;
+use sim_core::model::{FaultKind, DockerCommand, HostId, Setup};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::model::setup::{Stimulus, UserData};
+use stacks::StackFile;
+
+use crate::source_file::{SourceFile, TextPosition};
+use crate::words::Words;
+use crate::yaml::YamlPosition;
+
+/// The subject of the entry that says that a counterexample lacks its placement policy.
+pub(crate) const POLICY_SUBJECT: &str = "policy";
+
+/// The inputs of one file.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Declared {
+    pub(crate) file: String,
+    /// The text of the file. None if it was generated, so that its lines mean nothing to the user.
+    pub(crate) source: Option<Arc<SourceFile>>,
+    /// The files that each `stack deploy` has read, by the number of the command.
+    pub(crate) stack_files: SortedMap<u32, Vec<Arc<SourceFile>>>,
+    pub(crate) images: Vec<DeclaredImage>,
+    /// In order of time, and then those of scripts.
+    pub(crate) faults: Vec<DeclaredFault>,
+    /// The docker commands, by their numbers.
+    pub(crate) commands: SortedMap<u32, DeclaredCommand>,
+    /// The line of each exchange of the shell, by its index.
+    pub(crate) script_lines: SortedMap<usize, usize>,
+    /// When each traffic source of the timeline is meant to send, in the order of their ids.
+    pub(crate) sending: Vec<Range<SimTime>>,
+    /// The traffic sources, by their indices.
+    pub(crate) traffic: SortedMap<usize, DeclaredTraffic>,
+    /// The times of the points of each load curve, by the name of its source.
+    pub(crate) curves: SortedMap<String, Vec<SimDuration>>,
+    /// The line of each host that is written as a table, by its name.
+    pub(crate) hosts: SortedMap<String, usize>,
+    /// What cannot have an effect in any run.
+    pub(crate) gaps: Vec<Gap>,
+}
+
+/// An entry of `images`. The copies that `like` makes for single tags have the position of their original.
+#[derive(Clone, Debug)]
+pub(crate) struct DeclaredImage {
+    pub(crate) key: String,
+    pub(crate) position: YamlPosition,
+    /// True with `allow_no_effect`.
+    pub(crate) is_optional: bool,
+    /// The hosts under `on`, each with its line.
+    pub(crate) hosts: Vec<(HostId, usize)>,
+}
+
+/// One occurrence of an entry with a fault or a repair.
+#[derive(Clone, Debug)]
+pub(crate) struct DeclaredFault {
+    pub(crate) position: YamlPosition,
+    pub(crate) time: SimTime,
+    pub(crate) faults: Vec<FaultKind>,
+    /// False with `allow_no_effect`, and in a script.
+    pub(crate) expects_effect: bool,
+}
+
+/// One occurrence of a docker command.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct DeclaredCommand {
+    pub(crate) line: usize,
+    /// False with `allow_no_effect`, and in a script, whose lines are judged as a whole.
+    pub(crate) expects_effect: bool,
+}
+
+/// A traffic source.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct DeclaredTraffic {
+    pub(crate) line: usize,
+    /// The position of its keys. None in a script.
+    pub(crate) table: Option<YamlPosition>,
+    /// False with `allow_no_effect`, and in a script.
+    pub(crate) expects_effect: bool,
+}
+
+/// An entry of the list of what was not tested, before it is put into a language.
+#[derive(Clone, Debug)]
+pub(crate) struct Gap {
+    pub(crate) kind: UntestedKind,
+    pub(crate) subject: String,
+    pub(crate) line: usize,
+    pub(crate) reason: Reason,
+}
+
+/// Why something was not tested, and the likely fix.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Reason {
+    pub(crate) problem: Words,
+    pub(crate) fix: Words,
+}
+
+impl Reason {
+    pub(crate) fn new(problem: Words, fix: Words) -> Self {
+        Reason { problem, fix }
+    }
+
+    pub(crate) fn about(self, kind: UntestedKind, subject: &str, line: usize) -> Gap {
+        Gap { kind, subject: subject.to_owned(), line, reason: self }
+    }
+}
+
+impl Declared {
+    /// None for a set-up that was not read from a file.
+    pub(crate) fn of(setup: &Setup) -> Option<&Self> {
+        setup.extensions().declared.get()
+    }
+
+    pub(crate) fn store_in(self, setup: &mut Setup) {
+        setup.extensions_mut().declared = UserData::new(self);
+    }
+
+    /// The gaps in a language and in the order of their lines, each once.
+    pub(crate) fn worded(&self, mut gaps: Vec<Gap>, locale: Locale) -> Vec<Untested> {
+        gaps.sort_indirect_by_key(|gap| gap.line);
+        let mut said = SortedSet::new();
+        let mut entries = Vec::new();
+        for Gap { kind, subject, line, reason } in gaps {
+            let problem = reason.problem.say(locale);
+            if said.insert((line, problem.clone())) {
+                entries.push(Untested::new(
+                    kind,
+                    subject,
+                    self.file.clone(),
+                    line,
+                    problem,
+                    reason.fix.say(locale),
+                ));
+            }
+        }
+        entries
+    }
+}
+
+/// The name of the scenario that is generated from a stack file. Its lines are those that `swarm-sim new` prints.
+#[must_use]
+pub fn generated_label(stack_file: &str) -> String {
+    format!("<scenario generated from {stack_file}>")
+}
+
+/// Says that the user has no file with the text of a set-up. `label` names that text in the list of what runs have not tested,
+/// and `stack_files` are the files that it deploys, as the user has written and named them.
+pub fn mark_generated(setup: &mut Setup, label: String, stack_files: &[StackFile]) {
+    let Some(declared) = Declared::of(setup) else { return };
+    let mut files = Vec::new();
+    for StackFile { name, contents } in stack_files {
+        let text = String::from_utf8_lossy(contents);
+        files.push(Arc::new(SourceFile::new(name.clone(), &text, TextPosition::Whole)));
+    }
+    let mut stack_files = SortedMap::new();
+    for entry in &setup.timeline {
+        let Stimulus::Commands { commands, .. } = &entry.stimulus else { continue };
+        for command in commands.iter().filter(|command| matches!(*command.command, DockerCommand::Stack(_))) {
+            stack_files.insert(command.id.0, files.clone());
+        }
+    }
+    Declared { file: label, source: None, stack_files, ..declared.clone() }.store_in(setup);
+}

@@ -1,0 +1,179 @@
+//! The entries of a timeline that depend on the seed: those of failure processes, and faults of the leader.
+//!
+//! A set-up keeps the plan from which they were made, so that a run with another seed can replace them.
+use std::sync::Arc;
+
+use sim_core::model::{FaultKind, HostId, Place, Setup};
+use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::compat::notes::{end_stimulus, fault_stimulus};
+use sim_core::compat::setup::secure_extensions;
+use sim_core::model::setup::{Stimulus, TimelineEntry, UserData};
+use sim_core::{Keep, Simulation};
+
+use crate::Cluster;
+use crate::fault_plan::{FaultPlan, Generated, Outage, leader};
+use crate::resolve::selected;
+
+/// What stands in the timeline instead of a fault of the leader, if there is none.
+const NO_LEADER: &str = "no manager is the leader now, so the fault of the leader does not happen";
+
+/// True if a set-up has entries that were made for another seed.
+pub(crate) fn is_stale(setup: &Setup, seed: u64) -> bool {
+    setup.extensions().generated.get::<Generated>().is_some_and(|generated| generated.seed != Some(seed))
+}
+
+/// Makes the entries of the plan of a set-up for a seed, in place of those that it has.
+pub(crate) fn generate(setup: &mut Setup, seed: u64) {
+    if let Some(outages) = FaultPlan::of(setup).map(|plan| plan.outages(seed)) {
+        generate_from(setup, seed, &outages);
+    }
+}
+
+/// Takes the faults of the leader out of a timeline, and returns them with their placeholder, for a swarm that elects other
+/// leaders than the simulated one.
+pub fn take_faults_of_leader(setup: &mut Setup, seed: u64) -> Vec<Outage> {
+    let outages = FaultPlan::of(setup).map(|plan| plan.outages(seed)).unwrap_or_default();
+    let (of_leader, others): (Vec<_>, Vec<_>) =
+        outages.into_iter().partition(|outage| leader::is_target(&outage.faults));
+    generate_from(setup, seed, &others);
+    of_leader
+}
+
+/// Like [`generate`], with these outages instead of those that the plan has for the seed.
+pub(crate) fn generate_from(setup: &mut Setup, seed: u64, outages: &[Outage]) {
+    let stored = setup.extensions().generated.clone();
+    let Some(Generated { plan, entries, .. }) = stored.get() else { return };
+    remove(setup, entries);
+    let (mut of_leader, others): (Vec<_>, Vec<_>) =
+        outages.iter().cloned().partition(|outage| leader::is_target(&outage.faults));
+    let mut entries = SortedMap::new();
+    add(setup, &others, &mut entries);
+    if !of_leader.is_empty() {
+        let mut probe = setup.clone();
+        if let Some(stops) = &mut probe.extensions_mut().fast_forward {
+            stops.extend(of_leader.iter().map(|outage| outage.at));
+            stops.sort_indirect();
+        }
+        of_leader.retain(|outage| outage.at <= setup.until);
+        aim_at_leaders(&mut of_leader, &probe, seed);
+        add(setup, &of_leader, &mut entries);
+    }
+    let generated = Generated { plan: Arc::clone(plan), seed: Some(seed), entries };
+    setup.extensions_mut().generated = UserData::new(generated);
+    secure_extensions(setup);
+}
+
+/// Runs a set-up, and aims each of the outages at the leader of its time. They must be in order of time. One that finds no
+/// leader has no faults afterwards.
+fn aim_at_leaders(outages: &mut [Outage], setup: &Setup, seed: u64) {
+    const INSTANT: SimDuration = SimDuration::from_nanos(1);
+    let mut cluster = Cluster::around(Simulation::new(Arc::new(setup.clone()), seed), Keep::Nothing);
+    cluster.allow_fast_forward();
+    for outage in outages {
+        let just_before = SimTime::ZERO + outage.at.since(SimTime::ZERO).saturating_sub(INSTANT);
+        if just_before > cluster.now() {
+            cluster.run_for(just_before.since(cluster.now()));
+        }
+        let host = cluster.simulation().view().leader();
+        outage.faults = host.map(|host| leader::aimed_at(&outage.faults, host)).unwrap_or_default().into();
+        cluster.schedule_faults(outage.at.since(cluster.now()), outage.faults.to_vec(), outage.lasts);
+    }
+}
+
+/// Removes these entries from the timeline, wherever they are by now.
+fn remove(setup: &mut Setup, entries: &SortedMap<SimTime, Vec<Stimulus>>) {
+    let is_listed = |entry: &TimelineEntry| {
+        entries.get(&entry.at).is_some_and(|stimuli| stimuli.contains(&entry.stimulus))
+    };
+    let is_kept = |index: &usize| match &setup.timeline[*index].stimulus {
+        Stimulus::Healing { of, .. } => !is_listed(&setup.timeline[*of]),
+        Stimulus::Commands { .. } | Stimulus::Traffic(_) => true,
+        Stimulus::Fault(_) | Stimulus::Note(_) => !is_listed(&setup.timeline[*index]),
+    };
+    let kept: Vec<usize> = (0..setup.timeline.len()).filter(is_kept).collect();
+    setup.timeline = selected(&setup.timeline, &kept);
+}
+
+/// Adds the faults and repairs of outages to the timeline, and lists them in `entries`.
+fn add(setup: &mut Setup, outages: &[Outage], entries: &mut SortedMap<SimTime, Vec<Stimulus>>) {
+    let (hosts, zones) = (setup.hosts.clone(), setup.zones.clone());
+    let name = |place| match place {
+        Place::Host(host) => hosts[host].name.clone(),
+        Place::Zone(zone) => zones[zone].clone(),
+    };
+    let mut timeline = std::mem::take(&mut setup.timeline);
+    let (written, extensions) = (timeline.len(), setup.extensions_mut());
+    let downtimes = Downtimes::of(outages);
+    let mut repairs = SortedSet::new();
+    for outage in outages {
+        if outage.faults.is_empty() {
+            timeline.push(TimelineEntry { at: outage.at, stimulus: Stimulus::Note(NO_LEADER.into()) });
+        }
+        for fault in outage.faults.iter() {
+            let of = timeline.len();
+            let stimulus = fault_stimulus(fault.clone(), extensions, &name);
+            timeline.push(TimelineEntry { at: outage.at, stimulus });
+            let Some(lasts) = outage.lasts else { continue };
+            for (at, part) in downtimes.repairs(fault, outage.at + lasts) {
+                let part = part.map(|part| fault_stimulus(part, extensions, &name));
+                let end =
+                    end_stimulus((of, part.as_ref().unwrap_or(&timeline[of].stimulus)), extensions, &name);
+                repairs.extend(end.as_ref().map(|_| timeline.len()));
+                timeline.extend(end.map(|stimulus| TimelineEntry { at, stimulus }));
+            }
+        }
+    }
+    for entry in &timeline[written..] {
+        entries.entry(entry.at).or_default().push(entry.stimulus.clone());
+    }
+    // At the same time, repairs come before new faults.
+    let mut order: Vec<usize> = (0..timeline.len()).collect();
+    order.sort_indirect_by_key(|index| (timeline[*index].at, !repairs.contains(index)));
+    setup.timeline = selected(&timeline, &order);
+}
+
+/// When each host is down without a break, as beginnings and ends in order.
+///
+/// A repair starts a host whatever has stopped it. So the repair of a host waits while its zone is down, and the other way round.
+struct Downtimes(SortedMap<HostId, Vec<(SimTime, SimTime)>>);
+
+impl Downtimes {
+    fn of(outages: &[Outage]) -> Self {
+        let mut downtimes: SortedMap<HostId, Vec<(SimTime, SimTime)>> = SortedMap::new();
+        for outage in outages {
+            let Some(end) = outage.lasts.map(|lasts| outage.at + lasts) else { continue };
+            for host in outage.faults.iter().filter(|fault| takes_down(fault)).flat_map(FaultKind::hosts) {
+                let periods = downtimes.entry(*host).or_default();
+                match periods.last_mut().filter(|(_, last_end)| *last_end > outage.at) {
+                    Some((_, last_end)) => *last_end = end.max(*last_end),
+                    None => periods.push((outage.at, end)),
+                }
+            }
+        }
+        Downtimes(downtimes)
+    }
+
+    /// When a fault that is due to end at a time is repaired. If its hosts come back at different times, each time has the part
+    /// of the fault that ends then.
+    fn repairs(&self, fault: &FaultKind, due: SimTime) -> Vec<(SimTime, Option<FaultKind>)> {
+        if !takes_down(fault) {
+            return vec![(due, None)];
+        }
+        let mut hosts_by_end: SortedMap<SimTime, Vec<HostId>> = SortedMap::new();
+        for host in fault.hosts() {
+            let periods = &self.0[host];
+            let (_, end) = periods[periods.partition_point(|(_, end)| *end < due)];
+            hosts_by_end.entry(end).or_default().push(*host);
+        }
+        let part = |hosts| match matches!(fault, FaultKind::Freeze { .. }) {
+            true => FaultKind::Freeze { hosts },
+            false => FaultKind::Crash { hosts },
+        };
+        hosts_by_end.into_iter().map(|(end, hosts)| (end, Some(part(hosts)))).collect()
+    }
+}
+
+/// True if nothing runs on the hosts of a fault until its repair.
+fn takes_down(fault: &FaultKind) -> bool {
+    matches!(fault.repair(), Some(FaultKind::Restart { .. } | FaultKind::Thaw { .. }))
+}

@@ -1,0 +1,158 @@
+//! `expect`: each entry becomes a time form, a subject and its conditions.
+//!
+//! Names must exist in the cluster or the timeline. Whether a condition can ever hold is not checked here.
+mod conditions;
+mod objectives;
+mod subjects;
+mod traffic;
+mod when;
+mod words;
+
+use std::ops::RangeInclusive;
+
+use reports::analysis::sites::Site;
+pub(super) use words::task_name;
+
+use super::cluster::ResolvedCluster;
+use super::names::{self, PlaceNames};
+use super::reader::{HERE, Read, Reader, number, word};
+use super::timeline::ResolvedTimeline;
+use crate::Expectation;
+use crate::error::{Location, Problem};
+use crate::expect::{
+    Bounds, ContainerCount, DataCondition, ExpectationSubject, ExtendedCondition, Objective, When,
+};
+use crate::file::{self, ExpectationFile, NumberOrBounds, TextOrTable};
+use crate::yaml::Spanned;
+
+pub(super) fn resolve(
+    reader: &mut Reader<'_>,
+    files: &[Spanned<ExpectationFile>],
+    cluster: &ResolvedCluster,
+    timeline: &ResolvedTimeline,
+    sites: &[Site],
+) -> Vec<Expectation> {
+    let read = |(index, file): (usize, &Spanned<ExpectationFile>)| {
+        reader.within(format!("expect/{index}"), |reader| {
+            let at = reader.place(file.at, HERE);
+            let (file, names) = (&file.value, &cluster.names);
+            ExpectationReader { reader, file, names, timeline, sites, at, objectives: Vec::new() }.resolve()
+        })
+    };
+    files.iter().enumerate().filter_map(read).collect()
+}
+
+/// Reads one entry of the list.
+struct ExpectationReader<'a, 's> {
+    reader: &'a mut Reader<'s>,
+    file: &'a ExpectationFile,
+    names: &'a PlaceNames,
+    timeline: &'a ResolvedTimeline,
+    sites: &'a [Site],
+    at: Location,
+    /// The objectives that were read so far.
+    objectives: Vec<Objective>,
+}
+
+impl ExpectationReader<'_, '_> {
+    fn resolve(&mut self) -> Option<Expectation> {
+        let errors = self.reader.errors.len();
+        let when = self.when();
+        let subject = self.subject(when);
+        let alive = self.alive();
+        let late = self.late().map(ExtendedCondition::Late);
+        let objectives = self.take_objectives(when);
+        let conditions = DataCondition::ALL.map(|condition| (condition.word(), condition));
+        let data = self.reader.given(&self.file.data, "data", word("state of data", &conditions));
+        let because = self.reader.given(&self.file.because, "because", Reader::text);
+        if self.reader.errors.len() > errors {
+            return None;
+        }
+        let others = [alive, late, data.map(ExtendedCondition::Data)].into_iter().flatten();
+        let at = Location { conditions: others.chain(objectives).collect(), ..self.at.clone() };
+        Some(Expectation { when: when?, subject: subject?, because, at })
+    }
+
+    /// The condition `alive`, which counts standalone containers if they are the subject.
+    fn alive(&mut self) -> Option<ExtendedCondition> {
+        let alive = self.bounds("alive", &self.file.alive)?;
+        let Some(label) = &self.file.containers else { return Some(ExtendedCondition::Alive(alive)) };
+        let label =
+            self.reader.given(label, "containers", |reader, text, at| match text.split('=').next() {
+                Some("") => {
+                    reader.invalid(text, at, "label", "write `NAME` or `NAME=VALUE`, such as `app=web`")
+                }
+                _ => Some(text.to_owned()),
+            })?;
+        let nodes = self.file.node.iter().flat_map(|nodes| nodes.texts());
+        let hosts = self.reader.each(nodes, "node", names::host(self.names));
+        Some(ExtendedCondition::Containers(ContainerCount { label, hosts, alive }))
+    }
+
+    fn fail<T>(&mut self, problem: Problem, help: &str) -> Option<T> {
+        self.reader.reject(&self.at, problem, help)
+    }
+
+    fn subject(&mut self, when: Option<When>) -> Option<ExpectationSubject> {
+        let file = self.file;
+        let subjects = [
+            ("service", file.service.is_some()),
+            ("site", file.site.is_some()),
+            // With a task or containers, `node` is a condition.
+            ("node", file.node.is_some() && file.task.is_none() && file.containers.is_none()),
+            ("task", file.task.is_some()),
+            ("cluster", file.cluster.is_some()),
+            ("command", file.command.is_some()),
+            ("traffic", file.traffic.is_some()),
+            ("containers", file.containers.is_some()),
+        ];
+        let subject =
+            self.reader.exactly_one(&subjects, &self.at, "an expectation needs exactly one subject")?;
+        self.check_conditions(subject)?;
+        match subject {
+            "service" => self.service(),
+            "site" => self.site(),
+            "task" => self.task(),
+            "node" => self.node(),
+            "cluster" => self.cluster(),
+            "traffic" => self.traffic(when),
+            "containers" if file.alive.is_none() => {
+                self.fail(Problem::MissingKey("alive"), "say how many run, such as `alive: 2`")
+            }
+            "containers" => Some(ExpectationSubject::Cluster { conditions: Vec::new() }),
+            _ => self.command(),
+        }
+    }
+
+    /// Reads a number, or a table with `min` and `max`. `None` if the key is missing or invalid.
+    fn bounds(&mut self, key: &str, value: &Option<NumberOrBounds>) -> Option<Bounds> {
+        let range =
+            self.range(key, value, &number("number", 1_000_000_000), 0..=u64::MAX, |exact| exact..=exact)?;
+        Some(Bounds { min: *range.start(), max: *range.end() })
+    }
+
+    /// Reads a table with `min` and `max`, whose defaults are the ends of `widest`, or a value that `single` turns into a range.
+    fn range<T: Copy + Ord>(
+        &mut self,
+        key: &str,
+        value: &Option<NumberOrBounds>,
+        read: &impl Read<T>,
+        widest: RangeInclusive<T>,
+        single: fn(T) -> RangeInclusive<T>,
+    ) -> Option<RangeInclusive<T>> {
+        let table = match value.as_ref()? {
+            TextOrTable::Text(text) => return self.reader.given(text, key, read).map(single),
+            TextOrTable::Table(table) => table,
+        };
+        let file::BoundsFile { min, max } = &table.value;
+        let min_value = self.reader.given(min, key, read).unwrap_or(*widest.start());
+        let max_value = self.reader.given(max, key, read).unwrap_or(*widest.end());
+        let (problem, help) = match (min, max) {
+            (None, None) => ("these bounds are empty", "set `min`, `max` or both"),
+            _ if min_value > max_value => ("`min` is larger than `max`", "swap them, or remove one"),
+            _ => return Some(min_value..=max_value),
+        };
+        let at = self.reader.place(table.at, key);
+        self.reader.reject(&at, Problem::Contradiction(problem), help)
+    }
+}

@@ -1,0 +1,38 @@
+//! Controllers that have no program, and interrupts that have hit no request.
+use reports::analysis::controllers::{ControllerLog, Tick};
+use reports::analysis::untested::UntestedKind;
+use sim_core::model::Setup;
+
+use crate::controllers::{DeclaredController, DeclaredInterrupt};
+use crate::declared::{Gap, Reason};
+use crate::words::{Words, words};
+
+pub(crate) fn gaps(setup: &Setup, logs: &[ControllerLog]) -> Vec<Gap> {
+    let mut gaps = Vec::new();
+    for controller in DeclaredController::all(setup) {
+        let name = &*controller.name;
+        let Some(log) = logs.iter().find(|log| log.name == name) else {
+            let reason =
+                Reason::new(words!("untested-controller", name), words!("untested-controller.fix", name));
+            gaps.push(reason.about(UntestedKind::Controller, name, controller.at.line));
+            continue;
+        };
+        for interrupt in &controller.interrupts {
+            if interrupt.expects_effect && !has_hit(interrupt, log) {
+                let problem = words!("untested-interrupt", name, at = interrupt.tick);
+                let reason = Reason::new(problem, words!("untested-interrupt.fix"));
+                gaps.push(reason.about(UntestedKind::Fault, name, interrupt.line));
+            }
+        }
+    }
+    gaps
+}
+
+fn has_hit(interrupt: &DeclaredInterrupt, log: &ControllerLog) -> bool {
+    let mut ticks = log.ticks.iter().filter(|tick| tick.at == interrupt.tick);
+    let Some(Tick { requests, .. }) = ticks.next() else { return false };
+    requests.iter().enumerate().any(|(index, request)| {
+        request.interrupt == Some(interrupt.interruption)
+            && interrupt.is_aimed_at(&request.summary, &requests[..index])
+    })
+}

@@ -1,0 +1,58 @@
+//! The IDs that docker prints depend on the seed. A learner has seen those of one seed, and is tested with many.
+use sim_core::kernel::SortIndirect;
+use sim_core::model::{FileId, NetworkId, NodeId, ServiceId, TaskId};
+
+/// The most objects of each kind whose IDs are recognized.
+const OBJECTS_MAX: u32 = 500;
+/// The shortest prefix of an ID that is recognized. A shorter word could be one by chance.
+const LENGTH_MIN: usize = 6;
+
+/// The ID of the object with a number, for a seed.
+type IdOf = fn(u32, u64) -> String;
+
+const KINDS: [IdOf; 6] = [
+    |number, seed| NodeId(number).text(seed),
+    |number, seed| ServiceId(number).text(seed),
+    |number, seed| TaskId(number).text(seed),
+    |number, seed| TaskId(number).container_id(seed),
+    |number, seed| NetworkId(number).text(seed),
+    |number, seed| FileId(number).text(seed),
+];
+
+/// A solution, split into words and the text between them. A word that is an ID or its prefix comes with the kind and
+/// number of its object.
+pub(super) struct Solution<'a>(Vec<(&'a str, Option<(IdOf, u32)>)>);
+
+impl<'a> Solution<'a> {
+    /// Finds the IDs of a seed in a text.
+    pub(super) fn read(text: &'a str, seed: u64) -> Self {
+        let objects = KINDS.into_iter().flat_map(|kind| (0..OBJECTS_MAX).map(move |number| (kind, number)));
+        let mut ids: Vec<_> = objects.map(|(kind, number)| (kind(number, seed), (kind, number))).collect();
+        ids.sort_indirect_by(|(left, _), (right, _)| left.cmp(right));
+        let object = |word: &str| {
+            let (id, object) = ids.get(ids.partition_point(|(id, _)| id.as_str() < word))?;
+            (word.len() >= LENGTH_MIN && id.starts_with(word)).then_some(*object)
+        };
+        let mut pieces = Vec::new();
+        let mut rest = text;
+        while let Some(first) = rest.chars().next() {
+            let length = rest.find(|c: char| c.is_alphanumeric() != first.is_alphanumeric());
+            let (piece, after) = rest.split_at(length.unwrap_or(rest.len()));
+            pieces.push((piece, object(piece)));
+            rest = after;
+        }
+        Solution(pieces)
+    }
+
+    /// The text with the IDs that the same objects have with a seed.
+    pub(super) fn with_seed(&self, seed: u64) -> String {
+        let mut text = String::new();
+        for (piece, object) in &self.0 {
+            match object {
+                Some((kind, number)) => text += &kind(*number, seed)[..piece.len()],
+                None => text += piece,
+            }
+        }
+        text
+    }
+}
