@@ -238,10 +238,9 @@ pub mod scenario {
     #[doc(inline)]
     pub use reports::analysis::untested::{Untested, UntestedKind};
     pub use reports::locale::{Locale, Value};
-    pub use docker_commands::ParsedCommand;
     pub use scenarios::runner::{Judgement, NoRunObserver, RunObserver, RunOptions, RunOutcome, Verdict, run};
     pub use scenarios::units::{Quantity, UnitError, UnitFault};
-    pub use scenarios::{Bounds, ClusterCondition, CommandOutcome, CommandProblem, ContainerCount, DataCondition, Expectation, ExpectationSubject, ExtendedCondition, Location, NameKind, NoSuchTask, NodeCondition, Objective, Problem, Replica, RequestCount, ScenarioError, ServiceCondition, TaskCondition, TaskName, TrafficCondition, When, library};
+    pub use scenarios::{Bounds, ClusterCondition, CommandOutcome, CommandProblem, ContainerCount, DataCondition, Expectation, ExpectationSubject, Location, NameKind, NoSuchTask, NodeCondition, Objective, Problem, Replica, RequestCount, ScenarioError, ServiceCondition, TaskCondition, TaskName, TrafficCondition, When, library};
     /// The files and environment variables that `docker stack deploy` sees, for [`Scenario::parse_beside`](crate::Scenario::parse_beside).
     pub use stacks::Client;
     pub use stacks::FileError;

@@ -88,7 +88,7 @@ fn client(number: u32) -> ClientCommand {
     let spec = ServiceSpec::replicated(&format!("s{number}"), "app", 0);
     let create = ServiceCreate { spec, networks: Vec::new(), wait: ClientWait::Detach, resolve_image: true };
     let command = Arc::new(DockerCommand::Service(ServiceCommand::Create(Box::new(create))));
-    ClientCommand { id: CommandId(number), line: "service create".into(), command }
+    ClientCommand::new(CommandId(number), "service create", command)
 }
 
 #[cfg(test)]

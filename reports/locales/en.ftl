@@ -3020,7 +3020,6 @@ property-desired-state = desired state
 property-node = node
 property-error = error
 property-leader = leader
-seen-only-services = only services have data
 seen-no-task = there is no such task
 seen-no-manager = no manager is running
 seen-no-node = there is no such node

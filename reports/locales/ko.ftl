@@ -2172,7 +2172,6 @@ property-desired-state = 원하는 상태
 property-node = 노드
 property-error = 오류
 property-leader = 리더
-seen-only-services = 데이터는 서비스에만 있음
 seen-no-task = 그런 태스크가 없음
 seen-no-manager = 실행 중인 매니저가 없음
 seen-no-node = 그런 노드가 없음

@@ -27,7 +27,7 @@ pub use formats::report::{
     expectation_lines, expectation_lines_in, metrics_table, report, report_in, report_with,
     report_with_caveat,
 };
-pub use formats::trace::{extended_trace_line, trace_header, trace_line};
+pub use formats::trace::{trace_header, trace_line};
 pub use formats::{document, palette, phrases, shell};
 pub use wording::locale;
 pub use wording::story::{story, story_between, story_between_in, story_in};

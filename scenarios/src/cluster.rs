@@ -37,7 +37,7 @@ use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::kernel::SortedSet;
 use sim_core::metrics::{Measurement, ObjectIndex};
 use sim_core::model::setup::{Stimulus, TimelineEntry, Traffic};
-use sim_core::model::{ExtendedRecord, FactRecord, HostId, TrafficId};
+use sim_core::model::{FactRecord, HostId, TrafficId};
 use sim_core::record::{Keep, Recorder, Recording};
 use sim_core::traffic::Tally;
 use sim_core::{Observer, Simulation, Store, View};
@@ -46,22 +46,21 @@ pub use sim_core::kernel::{SimDuration, SimTime};
 pub use sim_core::model::{Availability, Fact, NodeRole, NodeState, TaskState};
 
 pub use self::builder::{ClusterBuilder, Machine};
-pub(crate) use self::command::ANSWER_TIMEOUT;
 pub use self::command::{CommandFailure, CommandOutput};
-use self::controller::Controllers;
-pub(crate) use self::controller::without_replayed_commands;
 pub use self::converge::NotConverged;
 pub use self::details::{NodeDetails, ServiceDetails, TaskDetails};
-pub use self::harness::{GENERATED, Trial};
-pub use self::harness::{Harness, RunFailure};
-use self::invariant::Invariants;
+pub use self::harness::{GENERATED, Trial, Harness, RunFailure};
 pub use self::invariant::{Claim, InvariantFailure};
-use self::processes::Processes;
 pub use self::query::QueryError;
 pub use self::requests::Requests;
 pub use self::resident::Controller;
 pub use self::service::Service;
 pub use self::status::{NodeStatus, ServiceStatus, TaskStatus};
+pub(crate) use self::command::ANSWER_TIMEOUT;
+pub(crate) use self::controller::without_replayed_commands;
+use self::controller::Controllers;
+use self::invariant::Invariants;
+use self::processes::Processes;
 use crate::scenario::commands_of;
 
 /// A span of whole seconds.
@@ -83,6 +82,8 @@ pub struct Cluster {
     recorder: Arc<Recorder>,
     /// The number of commands so far.
     commands: u32,
+    /// The address that the host of the next command takes.
+    adopted_address: Option<std::net::Ipv4Addr>,
     /// True if a violation of a built-in invariant panics.
     is_checked: bool,
     invariants: Invariants,
@@ -137,8 +138,6 @@ pub(crate) trait Watcher {
     /// A fact was recorded.
     fn fact(&mut self, _record: &FactRecord, _recorder: &Recorder) {}
 
-    /// An extended fact was recorded.
-    fn extended_fact(&mut self, _record: &ExtendedRecord, _recorder: &Recorder) {}
 
     /// Nothing more happens at this instant. `client_ended` is true if a waiting docker client has finished.
     fn instant_over(&mut self, _time: SimTime, _client_ended: bool, _recorder: &Recorder, _view: View<'_>) {}
@@ -169,10 +168,6 @@ impl Observer for Watched<'_> {
         self.watcher.fact(record, self.recorder);
     }
 
-    fn extended_fact(&mut self, record: &ExtendedRecord, view: View<'_>) {
-        self.recorder.extended_fact(record, view);
-        self.watcher.extended_fact(record, self.recorder);
-    }
 
     fn instant_over(&mut self, time: SimTime, view: View<'_>) {
         let client_ended = self.recorder.clients_look(time, view);
@@ -210,6 +205,7 @@ impl Cluster {
             simulation,
             recorder,
             commands,
+            adopted_address: None,
             is_checked: false,
             invariants: Invariants::default(),
             controllers: Controllers::default(),

@@ -1,7 +1,6 @@
 //! The controllers that a scenario declares: where they live, when they run, and where they are interrupted.
 use reports::analysis::controllers::{Interruption, LoggedRequest, RequestSummary};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::setup::UserData;
 use sim_core::model::{HostId, Setup};
 
 use crate::error::Location;
@@ -53,15 +52,7 @@ impl DeclaredInterrupt {
 }
 
 impl DeclaredController {
-    /// The controllers of a set-up, in the order of the file.
-    #[must_use]
-    pub fn all(setup: &Setup) -> &[Self] {
-        setup.extensions().controllers.get::<Vec<Self>>().map_or(&[], Vec::as_slice)
-    }
 
-    pub(crate) fn store_in(all: Vec<Self>, setup: &mut Setup) {
-        setup.extensions_mut().controllers = UserData::new(all);
-    }
 
     /// Its first tick that is not before a time.
     #[must_use]
@@ -71,8 +62,3 @@ impl DeclaredController {
     }
 }
 
-/// True if a scenario declares controllers. A process cannot be forked, so each of its runs begins at time zero.
-#[must_use]
-pub fn has_controllers(setup: &Setup) -> bool {
-    !DeclaredController::all(setup).is_empty()
-}

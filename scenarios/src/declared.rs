@@ -4,21 +4,22 @@ use std::sync::Arc;
 
 use reports::analysis::untested::{Untested, UntestedKind};
 use reports::locale::Locale;
-use sim_core::model::{FaultKind, DockerCommand, HostId, Setup};
+use sim_core::model::{Fault, DockerCommand, HostId, Setup};
 use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
-use sim_core::model::setup::{Stimulus, UserData};
+use sim_core::model::setup::Stimulus;
 use stacks::StackFile;
 
 use crate::source_file::{SourceFile, TextPosition};
 use crate::words::Words;
 use crate::yaml::YamlPosition;
+use crate::Scenario;
 
 /// The subject of the entry that says that a counterexample lacks its placement policy.
 pub(crate) const POLICY_SUBJECT: &str = "policy";
 
 /// The inputs of one file.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Declared {
+pub struct Declared {
     pub(crate) file: String,
     /// The text of the file. None if it was generated, so that its lines mean nothing to the user.
     pub(crate) source: Option<Arc<SourceFile>>,
@@ -59,7 +60,7 @@ pub(crate) struct DeclaredImage {
 pub(crate) struct DeclaredFault {
     pub(crate) position: YamlPosition,
     pub(crate) time: SimTime,
-    pub(crate) faults: Vec<FaultKind>,
+    pub(crate) faults: Vec<Fault>,
     /// False with `allow_no_effect`, and in a script.
     pub(crate) expects_effect: bool,
 }
@@ -109,14 +110,7 @@ impl Reason {
 }
 
 impl Declared {
-    /// None for a set-up that was not read from a file.
-    pub(crate) fn of(setup: &Setup) -> Option<&Self> {
-        setup.extensions().declared.get()
-    }
 
-    pub(crate) fn store_in(self, setup: &mut Setup) {
-        setup.extensions_mut().declared = UserData::new(self);
-    }
 
     /// The gaps in a language and in the order of their lines, each once.
     pub(crate) fn worded(&self, mut gaps: Vec<Gap>, locale: Locale) -> Vec<Untested> {
@@ -146,21 +140,20 @@ pub fn generated_label(stack_file: &str) -> String {
     format!("<scenario generated from {stack_file}>")
 }
 
-/// Says that the user has no file with the text of a set-up. `label` names that text in the list of what runs have not tested,
+/// Says that the user has no file with the text of a scenario. `label` names that text in the list of what runs have not tested,
 /// and `stack_files` are the files that it deploys, as the user has written and named them.
-pub fn mark_generated(setup: &mut Setup, label: String, stack_files: &[StackFile]) {
-    let Some(declared) = Declared::of(setup) else { return };
+pub fn mark_generated(scenario: &mut Scenario, label: String, stack_files: &[StackFile]) {
     let mut files = Vec::new();
     for StackFile { name, contents } in stack_files {
         let text = String::from_utf8_lossy(contents);
         files.push(Arc::new(SourceFile::new(name.clone(), &text, TextPosition::Whole)));
     }
     let mut stack_files = SortedMap::new();
-    for entry in &setup.timeline {
+    for entry in &scenario.setup.timeline {
         let Stimulus::Commands { commands, .. } = &entry.stimulus else { continue };
         for command in commands.iter().filter(|command| matches!(*command.command, DockerCommand::Stack(_))) {
             stack_files.insert(command.id.0, files.clone());
         }
     }
-    Declared { file: label, source: None, stack_files, ..declared.clone() }.store_in(setup);
+    scenario.declared = Arc::new(Declared { file: label, source: None, stack_files, ..Declared::clone(&scenario.declared) });
 }

@@ -114,7 +114,7 @@ fn of_processes(scenario: &Scenario, first_index: usize) -> Vec<WrittenEntry> {
         let labels: Vec<&str> = targets.iter().map(|process| process.label.as_str()).collect();
         add(EntryKind::Process, targets[0].line, SimTime::ZERO, format!("failures: {}", labels.join(", ")));
     }
-    for (process, outage) in plan.failures(scenario.seed) {
+    for (process, outage) in crate::fault_plan::draw_failures(plan, scenario.seed) {
         let lasts = outage.lasts.map(|lasts| format!(", for: {lasts}")).unwrap_or_default();
         add(EntryKind::Failure, process.line, outage.at, format!("fault: {{ {}{lasts} }}", process.label));
     }

@@ -48,10 +48,6 @@ pub struct Location {
     pub(crate) bytes: (usize, usize),
     /// The text of the file, by which an error decides whether it may show the line.
     pub(crate) source: FileText,
-    /// Only set in the location of an `Expectation`, whose own fields are all public: its newer conditions.
-    pub(crate) conditions: Box<[crate::ExtendedCondition]>,
-    /// Likewise: the site that it is about.
-    pub(crate) site: Option<Box<str>>,
 }
 
 /// A text that all locations in it share. It takes no part in comparisons, and is never printed.

@@ -14,21 +14,6 @@ use sim_core::model::{
 
 pub use self::objective::Objective;
 
-/// A condition that the released enums, such as [`ServiceCondition`], have no variant for.
-#[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum ExtendedCondition {
-    /// For a service or a node: the containers whose processes really run, whatever the managers know.
-    Alive(Bounds),
-    /// For a traffic source: the requests that were answered late.
-    Late(Bounds),
-    /// For a service: what has become of its data.
-    Data(DataCondition),
-    /// For a service or a traffic source: a service level objective.
-    Objective(Objective),
-    /// For the cluster: the standalone containers with a label whose processes run.
-    Containers(ContainerCount),
-}
 
 /// How many standalone containers with a label must run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,15 +27,6 @@ pub struct ContainerCount {
     pub alive: Bounds,
 }
 
-/// The key of an extended condition in scenario files.
-pub fn extended_key(condition: &ExtendedCondition) -> &'static str {
-    match condition {
-        ExtendedCondition::Alive(_) | ExtendedCondition::Containers(_) => "alive",
-        ExtendedCondition::Late(_) => "late",
-        ExtendedCondition::Data(_) => "data",
-        ExtendedCondition::Objective(objective) => objective.key(),
-    }
-}
 
 /// What has become of the data of a service so far. Of several replicas, the one that is worst off counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -178,6 +154,19 @@ pub enum ServiceCondition {
     Tasks(Bounds),
     /// The update state; none if there is no status.
     Update(Option<UpdateState>),
+    /// The containers whose processes really run, whatever the managers know.
+    Alive(Bounds),
+    /// What has become of its data.
+    Data(DataCondition),
+    /// A service level objective.
+    Objective(Objective),
+}
+
+impl ServiceCondition {
+    /// True if it is about what the managers have stored. The others can be checked after the service is gone.
+    pub(crate) fn reads_store(&self) -> bool {
+        !matches!(self, ServiceCondition::Alive(_) | ServiceCondition::Data(_) | ServiceCondition::Objective(_))
+    }
 }
 
 /// A condition on a node.
@@ -191,6 +180,8 @@ pub enum NodeCondition {
     Manager(Option<ManagerCondition>),
     /// Tasks on the node that are RUNNING and should be.
     Running(Bounds),
+    /// The containers whose processes really run, whatever the managers know.
+    Alive(Bounds),
 }
 
 /// Docker's MANAGER STATUS.
@@ -244,6 +235,8 @@ pub enum ClusterCondition {
     Leader(Vec<HostId>),
     /// Nodes that are READY.
     Ready(Bounds),
+    /// The standalone containers with a label whose processes run.
+    Containers(ContainerCount),
 }
 
 /// A condition on requests.
@@ -260,6 +253,10 @@ pub enum TrafficCondition {
         /// At most.
         max: SimDuration,
     },
+    /// The requests that were answered late.
+    Late(Bounds),
+    /// A service level objective.
+    Objective(Objective),
 }
 
 /// A kind of counted requests.

@@ -3,11 +3,9 @@
 //! A set-up keeps the plan from which they were made, so that a run with another seed can replace them.
 use std::sync::Arc;
 
-use sim_core::model::{FaultKind, HostId, Place, Setup};
+use sim_core::model::{Fault, HostId, Place, Setup};
 use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
-use sim_core::compat::notes::{end_stimulus, fault_stimulus};
-use sim_core::compat::setup::secure_extensions;
-use sim_core::model::setup::{Stimulus, TimelineEntry, UserData};
+use sim_core::model::setup::{Stimulus, TimelineEntry};
 use sim_core::{Keep, Simulation};
 
 use crate::Cluster;
@@ -19,12 +17,12 @@ const NO_LEADER: &str = "no manager is the leader now, so the fault of the leade
 
 /// True if a set-up has entries that were made for another seed.
 pub(crate) fn is_stale(setup: &Setup, seed: u64) -> bool {
-    setup.extensions().generated.get::<Generated>().is_some_and(|generated| generated.seed != Some(seed))
+    setup.generated.as_ref().is_some_and(|generated| generated.seed != Some(seed))
 }
 
 /// Makes the entries of the plan of a set-up for a seed, in place of those that it has.
 pub(crate) fn generate(setup: &mut Setup, seed: u64) {
-    if let Some(outages) = FaultPlan::of(setup).map(|plan| plan.outages(seed)) {
+    if let Some(outages) = FaultPlan::of(setup).map(|plan| crate::fault_plan::draw_outages(plan, seed)) {
         generate_from(setup, seed, &outages);
     }
 }
@@ -32,7 +30,7 @@ pub(crate) fn generate(setup: &mut Setup, seed: u64) {
 /// Takes the faults of the leader out of a timeline, and returns them with their placeholder, for a swarm that elects other
 /// leaders than the simulated one.
 pub fn take_faults_of_leader(setup: &mut Setup, seed: u64) -> Vec<Outage> {
-    let outages = FaultPlan::of(setup).map(|plan| plan.outages(seed)).unwrap_or_default();
+    let outages = FaultPlan::of(setup).map(|plan| crate::fault_plan::draw_outages(plan, seed)).unwrap_or_default();
     let (of_leader, others): (Vec<_>, Vec<_>) =
         outages.into_iter().partition(|outage| leader::is_target(&outage.faults));
     generate_from(setup, seed, &others);
@@ -41,8 +39,8 @@ pub fn take_faults_of_leader(setup: &mut Setup, seed: u64) -> Vec<Outage> {
 
 /// Like [`generate`], with these outages instead of those that the plan has for the seed.
 pub(crate) fn generate_from(setup: &mut Setup, seed: u64, outages: &[Outage]) {
-    let stored = setup.extensions().generated.clone();
-    let Some(Generated { plan, entries, .. }) = stored.get() else { return };
+    let stored = setup.generated.clone();
+    let Some(Generated { plan, entries, .. }) = stored.as_deref() else { return };
     remove(setup, entries);
     let (mut of_leader, others): (Vec<_>, Vec<_>) =
         outages.iter().cloned().partition(|outage| leader::is_target(&outage.faults));
@@ -50,7 +48,7 @@ pub(crate) fn generate_from(setup: &mut Setup, seed: u64, outages: &[Outage]) {
     add(setup, &others, &mut entries);
     if !of_leader.is_empty() {
         let mut probe = setup.clone();
-        if let Some(stops) = &mut probe.extensions_mut().fast_forward {
+        if let Some(stops) = &mut probe.fast_forward {
             stops.extend(of_leader.iter().map(|outage| outage.at));
             stops.sort_indirect();
         }
@@ -59,8 +57,7 @@ pub(crate) fn generate_from(setup: &mut Setup, seed: u64, outages: &[Outage]) {
         add(setup, &of_leader, &mut entries);
     }
     let generated = Generated { plan: Arc::clone(plan), seed: Some(seed), entries };
-    setup.extensions_mut().generated = UserData::new(generated);
-    secure_extensions(setup);
+    setup.generated = Some(Arc::new(generated));
 }
 
 /// Runs a set-up, and aims each of the outages at the leader of its time. They must be in order of time. One that finds no
@@ -96,13 +93,8 @@ fn remove(setup: &mut Setup, entries: &SortedMap<SimTime, Vec<Stimulus>>) {
 
 /// Adds the faults and repairs of outages to the timeline, and lists them in `entries`.
 fn add(setup: &mut Setup, outages: &[Outage], entries: &mut SortedMap<SimTime, Vec<Stimulus>>) {
-    let (hosts, zones) = (setup.hosts.clone(), setup.zones.clone());
-    let name = |place| match place {
-        Place::Host(host) => hosts[host].name.clone(),
-        Place::Zone(zone) => zones[zone].clone(),
-    };
     let mut timeline = std::mem::take(&mut setup.timeline);
-    let (written, extensions) = (timeline.len(), setup.extensions_mut());
+    let written = timeline.len();
     let downtimes = Downtimes::of(outages);
     let mut repairs = SortedSet::new();
     for outage in outages {
@@ -111,13 +103,10 @@ fn add(setup: &mut Setup, outages: &[Outage], entries: &mut SortedMap<SimTime, V
         }
         for fault in outage.faults.iter() {
             let of = timeline.len();
-            let stimulus = fault_stimulus(fault.clone(), extensions, &name);
-            timeline.push(TimelineEntry { at: outage.at, stimulus });
+            timeline.push(TimelineEntry { at: outage.at, stimulus: fault.clone().into() });
             let Some(lasts) = outage.lasts else { continue };
             for (at, part) in downtimes.repairs(fault, outage.at + lasts) {
-                let part = part.map(|part| fault_stimulus(part, extensions, &name));
-                let end =
-                    end_stimulus((of, part.as_ref().unwrap_or(&timeline[of].stimulus)), extensions, &name);
+                let end = Stimulus::end_of(of, part.as_ref().unwrap_or(fault));
                 repairs.extend(end.as_ref().map(|_| timeline.len()));
                 timeline.extend(end.map(|stimulus| TimelineEntry { at, stimulus }));
             }
@@ -142,7 +131,7 @@ impl Downtimes {
         let mut downtimes: SortedMap<HostId, Vec<(SimTime, SimTime)>> = SortedMap::new();
         for outage in outages {
             let Some(end) = outage.lasts.map(|lasts| outage.at + lasts) else { continue };
-            for host in outage.faults.iter().filter(|fault| takes_down(fault)).flat_map(FaultKind::hosts) {
+            for host in outage.faults.iter().filter(|fault| takes_down(fault)).flat_map(Fault::hosts) {
                 let periods = downtimes.entry(*host).or_default();
                 match periods.last_mut().filter(|(_, last_end)| *last_end > outage.at) {
                     Some((_, last_end)) => *last_end = end.max(*last_end),
@@ -155,7 +144,7 @@ impl Downtimes {
 
     /// When a fault that is due to end at a time is repaired. If its hosts come back at different times, each time has the part
     /// of the fault that ends then.
-    fn repairs(&self, fault: &FaultKind, due: SimTime) -> Vec<(SimTime, Option<FaultKind>)> {
+    fn repairs(&self, fault: &Fault, due: SimTime) -> Vec<(SimTime, Option<Fault>)> {
         if !takes_down(fault) {
             return vec![(due, None)];
         }
@@ -165,15 +154,15 @@ impl Downtimes {
             let (_, end) = periods[periods.partition_point(|(_, end)| *end < due)];
             hosts_by_end.entry(end).or_default().push(*host);
         }
-        let part = |hosts| match matches!(fault, FaultKind::Freeze { .. }) {
-            true => FaultKind::Freeze { hosts },
-            false => FaultKind::Crash { hosts },
+        let part = |hosts| match matches!(fault, Fault::Freeze { .. }) {
+            true => Fault::Freeze { hosts },
+            false => Fault::Crash { hosts },
         };
         hosts_by_end.into_iter().map(|(end, hosts)| (end, Some(part(hosts)))).collect()
     }
 }
 
 /// True if nothing runs on the hosts of a fault until its repair.
-fn takes_down(fault: &FaultKind) -> bool {
-    matches!(fault.repair(), Some(FaultKind::Restart { .. } | FaultKind::Thaw { .. }))
+fn takes_down(fault: &Fault) -> bool {
+    matches!(fault.repair(), Some(Fault::Restart { .. } | Fault::Thaw { .. }))
 }

@@ -33,19 +33,19 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use reports::locale::Locale;
 use sim_core::kernel::SimTime;
-pub use sim_core::model::setup::{Exchange, Printed};
 use stacks::Client;
+pub use sim_core::model::setup::{Exchange, Printed};
 
 pub use self::action::{Action, Performed, Workbench};
-pub use self::commands::adopted_address;
+pub use self::commands::{adopted_address, Overrides, interprets};
 pub use self::completion::{completions, words};
-use self::draft::{Draft, Progress};
 pub use self::grammar::grammar;
-pub(crate) use self::player::{AppliedAction, Player, Wording};
 pub use self::shell::Shell;
-pub use self::statements::is_incomplete;
-pub use self::{commands::Overrides, commands::interprets, page::writing, statements::is_page};
+pub use self::statements::{is_incomplete, is_page};
+pub use self::page::writing;
+use self::draft::{Draft, Progress};
 use crate::{Cluster, Scenario, ScenarioErrors};
+pub(crate) use self::player::{AppliedAction, Player, Wording};
 
 
 /// The name of [`PLAYGROUND`].
@@ -56,7 +56,7 @@ pub const PLAYGROUND: &str = include_str!("lab/playground.yaml");
 /// The lines that the scripts of a scenario have run, each with its result.
 #[must_use]
 pub fn transcript(scenario: &Scenario) -> &[Exchange] {
-    scenario.setup.extensions().shell.as_ref().map_or(&[], |session| &session.exchanges)
+    scenario.setup.shell.as_ref().map_or(&[], |session| &session.exchanges)
 }
 
 /// Lets the answers of `why` in the scripts of a scenario be in a language. All else in a transcript has none yet.

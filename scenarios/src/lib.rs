@@ -55,7 +55,7 @@ pub use docker_commands::{api, deploy_of_objects, shell, stack_deploy, suggest, 
 pub use error::{CommandProblem, Location, NameKind, Problem, ScenarioError, ScenarioErrors};
 pub use expect::{
     Bounds, ClusterCondition, CommandOutcome, ContainerCount, DataCondition, ExpectationSubject,
-    ExtendedCondition, ManagerCondition, NodeCondition, Objective, Replica, RequestCount, ServiceCondition,
+    ManagerCondition, NodeCondition, Objective, Replica, RequestCount, ServiceCondition,
     TaskCondition, TaskName, TrafficCondition, When,
 };
 pub use explain::NoSuchTask;

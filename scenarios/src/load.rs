@@ -92,10 +92,7 @@ pub fn parse_without(
         Ok::<_, ScenarioErrors>((file, written))
     };
     let load = |file| {
-        let mut scenario =
-            client.with_file_budget(|client| resolve_and_play(file, &source, options, client))?;
-        sim_core::compat::setup::secure_extensions(&mut scenario.setup);
-        Ok::<_, ScenarioErrors>(scenario)
+        client.with_file_budget(|client| resolve_and_play(file, &source, options, client))
     };
     let (file, written) = read(&[])?;
     let mut scenario = load(&file)?;
@@ -107,7 +104,7 @@ pub fn parse_without(
     }
     if let Some(plan) = FaultPlan::of(&scenario.setup) {
         let omitted = omitted.iter().filter_map(|index| index.checked_sub(written)).collect();
-        plan.without(omitted).store_in(&mut scenario.setup);
+        FaultPlan { omitted, ..plan.clone() }.store_in(&mut scenario.setup);
         generated::generate(&mut scenario.setup, scenario.seed);
     }
     Ok(scenario)

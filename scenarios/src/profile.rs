@@ -132,7 +132,7 @@ fn surroundings(services: &[&ServiceCreate], setup: &Setup) -> SortedMap<String,
 fn profile(specs: &[&ServiceSpec], surroundings: Surroundings, setup: &Setup) -> Profile {
     let present = specs[specs.len() - 1];
     let users = concurrency::users(specs, &surroundings, setup);
-    let mut role = Role::of(specs, surroundings.gets_requests, setup);
+    let mut role = reports::analysis::roles::role_of(specs, surroundings.gets_requests, setup);
     if role.clue == Clue::Default {
         match &users {
             Some(clue) => role.clue = clue.clone(),

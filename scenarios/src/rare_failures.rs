@@ -186,7 +186,7 @@ fn episodes(plan: &FaultPlan, seed: u64) -> (Vec<Episode>, usize) {
     // Each failure begins with its process, and ends without one.
     let mut changes = Vec::new();
     for (index, process) in plan.processes.iter().enumerate() {
-        for outage in process.outages(seed, plan.end) {
+        for outage in crate::fault_plan::draw_process(process, seed, plan.end) {
             let end = plan.end.min(outage.at + outage.lasts.unwrap_or_default() + RECOVERY);
             changes.extend([(outage.at, Some(index)), (end, None)]);
         }
@@ -238,7 +238,7 @@ fn with_episodes(
     own: &[Episode],
     added: &[(u64, WeightedPeriod)],
 ) -> Scenario {
-    let outages_of = |seed| plan.failures(seed).into_iter().map(|(_, outage)| outage);
+    let outages_of = |seed| crate::fault_plan::draw_failures(plan, seed).into_iter().map(|(_, outage)| outage);
     let dropped: Vec<_> = own.iter().filter(|episode| collides(&episode.period, added)).collect();
     let is_kept = |outage: &Outage| dropped.iter().all(|episode| !episode.period.contains(&outage.at));
     let mut outages: Vec<Outage> = outages_of(seed).filter(is_kept).collect();
@@ -246,6 +246,6 @@ fn with_episodes(
         outages.extend(outages_of(*other_seed).filter(|outage| period.contains(&outage.at)));
     }
     let mut changed = Scenario { seed, expectations: Vec::new(), ..scenario.clone() };
-    generated::generate_from(&mut changed.setup, seed, &plan.with_failures(outages));
+    generated::generate_from(&mut changed.setup, seed, &crate::fault_plan::with_faults_of_leader(plan, outages));
     changed
 }

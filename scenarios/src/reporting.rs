@@ -18,7 +18,7 @@ pub fn finished_run<'a>(
     expectations: &'a [ExpectationResult],
 ) -> Run<'a> {
     let run = Run::new(info, &outcome.recording, &outcome.simulation);
-    Run { state_hashes: &outcome.state_hashes, expectations, ..run }
+    Run { state_hashes: &outcome.state_hashes, expectations, notes: &outcome.notes, ..run }
 }
 
 /// The expectations of a run with their results.
@@ -49,7 +49,7 @@ pub fn answer_input(scenario: &Scenario, outcome: &RunOutcome) -> AnswerInput {
         if judgement.verdict == Verdict::Failed {
             let mut claim = claim(expectation, outcome.recording.ended);
             let mut sites = SiteList::of(&scenario.setup).into_iter().flat_map(|list| &list.sites);
-            if let Some(site) = sites.find(|site| Some(site.name.as_str()) == expectation.site()) {
+            if let Some(site) = sites.find(|site| Some(site.name.as_str()) == expectation.site.as_deref()) {
                 claim.subject = ClaimSubject::Site(site.clone());
             }
             input.failed_claims.push(claim);

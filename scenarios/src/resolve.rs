@@ -33,16 +33,16 @@ use std::sync::Arc;
 
 use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::setup::{Extensions, Images, Initial, Origin, Traffic};
+use sim_core::model::setup::{Images, Initial, Origin, Traffic};
 use sim_core::model::{HostId, Setup};
 use stacks::Client;
 
 pub(crate) use self::cluster::FIRST_ADDRESS;
 pub(crate) use self::faults::ResolvedFaults;
-use self::names::PlaceNames;
-use self::reader::{Reader, number};
 pub(crate) use self::scripts::{Script, ScriptEntry, Scripts};
 pub(crate) use self::timeline::selected;
+use self::names::PlaceNames;
+use self::reader::{Reader, number};
 use self::timeline::{KnownServices, PlannedRun, ResolvedTimeline};
 use crate::controllers::DeclaredController;
 use crate::error::{NameKind, Problem, ScenarioErrors};
@@ -50,10 +50,9 @@ use crate::expect::budget::error_budgets;
 use crate::expect::named_times;
 use crate::fault_plan::leader;
 use crate::file::{RatesFile, ScenarioFile, TrafficFile};
-use crate::limits;
-use crate::scenario::{Scenario, ScenarioOptions};
+use crate::{limits, Expectation, When, parse};
+use crate::scenario::{Scenario, ScenarioOptions, commands_of};
 use crate::source::SourceText;
-use crate::{Expectation, When, parse};
 
 /// Time between the last event in a file and the end of the run, if the file does not set the end.
 const TIME_AFTER_LAST_EVENT: SimDuration = SimDuration::from_secs(30);
@@ -86,7 +85,7 @@ pub(crate) fn resolve(
     let about = reader.given(&file.about, "about", Reader::text).unwrap_or_default();
     let seed = reader.given(&file.seed, "seed", number("seed", u64::MAX));
     let settings = settings::resolve(&mut reader, file.cluster.value.settings.as_ref(), &options.sets);
-    reader.extensions.annex = kubernetes::resolve(&mut reader, file.kubernetes.as_ref(), &options.sets);
+    reader.setup.kubernetes = kubernetes::resolve(&mut reader, file.kubernetes.as_ref(), &options.sets);
     let mut cluster =
         reader.within("cluster", |reader| cluster::resolve(reader, &file.cluster, &settings.settings));
     settings.networks.keep(&mut reader, &cluster);
@@ -120,14 +119,14 @@ pub(crate) fn resolve(
     let until =
         stated_end.or(end.filter(|_| is_endless)).unwrap_or(last + TIME_AFTER_LAST_EVENT).max(end_of_scripts);
     if settings.fast_forward.unwrap_or(!file.failures.is_empty()) {
-        reader.extensions.fast_forward = Some(times_of(&expectations));
-        reader.extensions.error_budgets =
+        reader.setup.fast_forward = Some(times_of(&expectations));
+        reader.setup.error_budgets =
             error_budgets(expectations.iter().flat_map(Expectation::objectives));
     }
 
     check_scripts(&mut reader, &timeline);
     let is_played_beforehand =
-        !timeline.scripts.is_empty() || !timeline.plan.is_empty() || reader.extensions.fast_forward.is_some();
+        !timeline.scripts.is_empty() || !timeline.plan.is_empty() || reader.setup.fast_forward.is_some();
     // Until the scripts are played, the expectations are not read, and the end is not known.
     let known_end = if matches!(scripts, Scripts::Played { .. }) { until } else { SimTime::FAR_FUTURE };
     controllers::check(
@@ -158,25 +157,17 @@ pub(crate) fn resolve(
         settings: settings.settings,
         images,
         traffic: timeline.traffic,
-        expects_traffic: false,
-        without_gossip: false,
         timeline: timeline.entries,
         until: options.until.unwrap_or(until),
-        sabotage: sim_core::model::Sabotage::default(),
+        tie_seed: settings.tie_seed,
+        evaluates_checks: settings.evaluates_checks,
+        hosts_have_own_files: settings.hosts_have_own_files,
+        has_failure_processes: !file.failures.is_empty(),
+        sites,
+        ..std::mem::take(&mut reader.setup)
     };
-    *setup.extensions_mut() = std::mem::take(&mut reader.extensions);
-    setup.extensions_mut().host_changes = timeline.host_changes;
-    setup.extensions_mut().tie_seed = settings.tie_seed;
-    setup.extensions_mut().evaluates_checks = settings.evaluates_checks;
-    setup.extensions_mut().hosts_have_own_files = settings.hosts_have_own_files;
-    setup.extensions_mut().has_failure_processes = !file.failures.is_empty();
     parameters::declare_unused(&mut reader, &file.params);
     reader.declared.source = Some(Arc::new(source.to_file()));
-    reader.declared.store_in(&mut setup);
-    DeclaredController::store_in(timeline.controllers, &mut setup);
-    if let Some(sites) = sites {
-        sites.store_in(&mut setup);
-    }
     if !timeline.plan.is_empty() {
         timeline.plan.store_in(&mut setup);
     }
@@ -193,6 +184,10 @@ pub(crate) fn resolve(
         is_unchanged: options.sets.is_empty()
             && options.seed.is_none_or(|seed| seed == file_seed)
             && options.until.is_none_or(|time| time == until),
+        controllers: timeline.controllers,
+        programs: Vec::new(),
+        load_files: reader.load_files,
+        declared: Arc::new(reader.declared),
         is_cut_short: options.until.is_some_and(|time| time < until),
     };
     Ok(Unplayed { scenario, scripts: timeline.scripts })
@@ -214,7 +209,7 @@ fn times_of(expectations: &[Expectation]) -> Vec<SimTime> {
 /// Reports a script in a scenario whose run is not known while the script is played.
 fn check_scripts(reader: &mut Reader<'_>, timeline: &ResolvedTimeline) {
     if let Some(script) = timeline.scripts.first()
-        && (!timeline.plan.is_empty() || reader.extensions.fast_forward.is_some())
+        && (!timeline.plan.is_empty() || reader.setup.fast_forward.is_some())
     {
         let problem =
             Problem::Contradiction("a script cannot be combined with `failures`, `leader` or fast-forward");
@@ -222,7 +217,7 @@ fn check_scripts(reader: &mut Reader<'_>, timeline: &ResolvedTimeline) {
     }
 }
 
-/// Reads only the images of a file, and adds their properties to the extensions of another set-up.
+/// Reads only the images of a file, and adds their properties to another set-up.
 pub(crate) fn only_images(
     file: &ScenarioFile,
     source: &SourceText<'_>,
@@ -234,11 +229,11 @@ pub(crate) fn only_images(
     let cluster =
         reader.within("cluster", |reader| cluster::resolve(reader, &file.cluster, &settings.settings));
     let names = PlaceNames::of(setup).accepting(cluster.names);
-    reader.extensions = std::mem::take(setup.extensions_mut());
+    reader.setup = std::mem::take(setup);
     let calls = &mut server::Calls::default();
     let mut images = images::resolve(&mut reader, &file.images, settings.image, &names, calls);
+    *setup = std::mem::take(&mut reader.setup);
     images.listed.values_mut().for_each(|image| image.on.retain(|host, _| setup.hosts.get(*host).is_some()));
-    *setup.extensions_mut() = std::mem::take(&mut reader.extensions);
     reader.finish(images)
 }
 
@@ -252,8 +247,8 @@ pub(crate) fn fault(
     let source = SourceText::typed("fault", &text);
     let file = parse::table(&text, &source)?;
     let mut reader = Reader::new(&source);
-    reader.extensions.networking.clone_from(&setup.extensions().networking);
-    reader.extensions.init_networking.clone_from(&setup.extensions().init_networking);
+    reader.setup.networking.clone_from(&setup.networking);
+    reader.data_path_ports = commands_of(&setup.timeline).filter_map(infrastructure::moved_port).collect();
     let mut faults = faults::resolve(&mut reader, &file, &PlaceNames::of(setup), None);
     if let Some(faults) = faults.as_mut().filter(|resolved| leader::is_target(&resolved.faults)) {
         match leader {
@@ -269,18 +264,18 @@ pub(crate) fn fault(
 }
 
 /// Reads a traffic source of a running cluster: what a timeline has between the braces after `traffic:`. Returns it with
-/// the extensions that describe it.
+/// a set-up that has its URL and the network of its clients.
 pub(crate) fn traffic(
     text: &str,
     setup: &Setup,
     objects: &ObjectIndex,
     service_called: impl Fn(&str, Option<&str>) -> Option<String>,
-) -> Result<(Traffic, Extensions), ScenarioErrors> {
+) -> Result<(Traffic, Setup), ScenarioErrors> {
     let text = format!("{{ {text} }}");
     let source = SourceText::typed("traffic", &text);
     let file = parse::table::<TrafficFile>(&text, &source)?;
     let mut reader = Reader::new(&source);
-    reader.extensions.proxies.clone_from(&setup.extensions().proxies);
+    reader.setup.proxies.clone_from(&setup.proxies);
     let rates = file.value.rates.as_ref().map(RatesFile::at);
     reader.forbid("rates", rates, "it only applies in a scenario file", "use `rate`");
     if rates.is_some() {
@@ -306,7 +301,7 @@ pub(crate) fn traffic(
     let alone =
         ResolvedTimeline { traffic: vec![traffic.clone()], traffic_starts, ..ResolvedTimeline::default() };
     load::check(&mut reader, &alone, SimTime::FAR_FUTURE);
-    let extensions = std::mem::take(&mut reader.extensions);
+    let extensions = std::mem::take(&mut reader.setup);
     reader.finish((traffic, extensions))
 }
 
@@ -314,7 +309,7 @@ pub(crate) fn traffic(
 fn check_length(reader: &mut Reader<'_>, until: SimTime, at: crate::error::Location) {
     const NANOS_PER_DAY: u64 = 86_400_000_000_000;
     let limit =
-        if reader.extensions.fast_forward.is_some() { &limits::RUN_DAYS } else { &limits::EXACT_RUN_DAYS };
+        if reader.setup.fast_forward.is_some() { &limits::RUN_DAYS } else { &limits::EXACT_RUN_DAYS };
     if let Err(exceeded) = limit.check(until.as_nanos().div_ceil(NANOS_PER_DAY)) {
         reader.exceed(at, exceeded);
     }

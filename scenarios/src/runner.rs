@@ -30,15 +30,15 @@ use reports::locale::Locale;
 use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{ExplainRequest, ExtendedRecord, FactRecord};
+use sim_core::model::{ExplainRequest, FactRecord};
 use sim_core::record::{Keep, Recording};
 use sim_core::{Simulation, View};
 
 pub use self::alike::{Alike, families};
+pub use crate::scenario::{Judgement, Verdict};
 pub(crate) use self::condition::objectives;
 use self::progress::{RunState, ScenarioRun};
 use crate::cluster::{Cluster, Harness, RunFailure, Trial, without_replayed_commands};
-pub use crate::scenario::{Judgement, Verdict};
 use crate::{Scenario, load};
 
 /// With fewer facts, a run keeps them all even if it may omit repetitions.
@@ -62,8 +62,6 @@ pub trait RunObserver {
     /// A fact was recorded.
     fn fact(&mut self, _record: &FactRecord, _objects: &ObjectIndex) {}
 
-    /// An extended fact was recorded.
-    fn extended_fact(&mut self, _record: &ExtendedRecord, _objects: &ObjectIndex) {}
 
     /// Nothing more happens at this instant.
     fn instant_over(&mut self, _time: SimTime, _view: View<'_>) {}
@@ -166,6 +164,9 @@ pub struct RunOutcome {
     /// One line for each command that names an object that does not exist, with its errors as the client prints them.
     /// Commands with an `id` are left out: expectations can say that they fail.
     pub command_errors: Vec<String>,
+    /// What stands beside the verdict.
+    #[doc(hidden)]
+    pub notes: VerdictNotes,
 }
 
 impl RunOutcome {
@@ -175,14 +176,14 @@ impl RunOutcome {
         let failed = self.judgements.iter().any(|judgement| judgement.verdict == Verdict::Failed);
         !failed
             && self.simulation.violations().is_empty()
-            && VerdictNotes::of(&self.recording).controller_defect().is_none()
+            && self.notes.controller_defect().is_none()
     }
 
     /// The inputs that had no effect, and the expectations that passed without evidence, in the order of their lines. They do not
     /// affect [`RunOutcome::passed`].
     #[must_use]
     pub fn untested(&self) -> &[Untested] {
-        &VerdictNotes::of(&self.recording).untested
+        &self.notes.untested
     }
 }
 
@@ -235,7 +236,7 @@ impl Harness {
     #[must_use]
     pub fn observed_trial(&self, scenario: &Scenario, observer: &mut dyn RunObserver) -> Trial {
         let scenario = &mut scenario.clone();
-        if let Err(failure) = self.bind(&mut scenario.setup) {
+        if let Err(failure) = self.bind(scenario) {
             return Trial::refused(self.start(scenario), failure);
         }
         let run = |observer: &mut dyn RunObserver| {
@@ -262,8 +263,8 @@ impl Harness {
 
     fn start_with(&self, scenario: &Scenario, is_exact: bool) -> Cluster {
         let mut setup = scenario.setup.clone();
-        if is_exact && setup.extensions().fast_forward.is_some() {
-            setup.extensions_mut().fast_forward = None;
+        if is_exact && setup.fast_forward.is_some() {
+            setup.fast_forward = None;
             // Other managers lead in an exact run.
             crate::generated::generate(&mut setup, scenario.seed);
         }

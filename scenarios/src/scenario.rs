@@ -1,15 +1,18 @@
 //! A scenario that is ready to run, its expectations, and their results.
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use reports::ScenarioInfo;
-use sim_core::kernel::SimTime;
-use sim_core::kernel::SortedSet;
+use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::model::setup::{Stimulus, TimelineEntry};
 use sim_core::model::{CommandId, DockerCommand, Setup};
+use reports::analysis::load_files::LoadSummary;
 
 use crate::declared::Declared;
 use crate::error::Location;
-use crate::expect::{ContainerCount, ExpectationSubject, ExtendedCondition, Objective, When};
+use crate::expect::{ContainerCount, ExpectationSubject, Objective, When, ClusterCondition, NodeCondition, ServiceCondition, TrafficCondition};
+use crate::controllers::DeclaredController;
+use crate::cluster::processes::seam::SharedProgram;
 
 /// A scenario. All names are resolved and all units are integers, so it cannot be invalid any more.
 #[derive(Clone, Debug)]
@@ -32,6 +35,18 @@ pub struct Scenario {
     pub is_unchanged: bool,
     /// True if the run ends before the end of the file.
     pub is_cut_short: bool,
+    /// Its controllers, in the order of the file.
+    #[doc(hidden)]
+    pub controllers: Vec<DeclaredController>,
+    /// The programs that runs start for the controllers, by their names.
+    #[doc(hidden)]
+    pub programs: Vec<(String, SharedProgram)>,
+    /// How its load files were read.
+    #[doc(hidden)]
+    pub load_files: Vec<Arc<LoadSummary>>,
+    /// The inputs that its file declares, with their lines.
+    #[doc(hidden)]
+    pub declared: Arc<Declared>,
 }
 
 /// Changes to a scenario from the command line.
@@ -53,6 +68,8 @@ pub struct Expectation {
     pub when: When,
     /// The subject and its conditions.
     pub subject: ExpectationSubject,
+    /// The name of the site, if its objectives are those of a site. Its subject is then the service that answers for that site.
+    pub site: Option<String>,
     /// The explanation by the author.
     pub because: Option<String>,
     /// Where it is written.
@@ -60,37 +77,43 @@ pub struct Expectation {
 }
 
 impl Expectation {
-    /// Further conditions that must hold, beside those in `subject`. They are stored in `at`, so clones and struct updates
-    /// keep them unless they replace it.
-    #[must_use]
-    pub fn extended_conditions(&self) -> &[ExtendedCondition] {
-        &self.at.conditions
-    }
-
-    /// The name of the site, if its [objectives](Self::objectives) are those of a site. Its `subject` is then the service that answers
-    /// for that site.
-    #[must_use]
-    pub fn site(&self) -> Option<&str> {
-        self.at.site.as_deref()
-    }
-
-    /// The service level objectives among its [extended conditions](Self::extended_conditions).
+    /// The service level objectives among its conditions.
     pub fn objectives(&self) -> impl Iterator<Item = &Objective> {
-        self.extended_conditions().iter().filter_map(|condition| match condition {
-            ExtendedCondition::Objective(objective) => Some(objective),
-            ExtendedCondition::Alive(_)
-            | ExtendedCondition::Late(_)
-            | ExtendedCondition::Data(_)
-            | ExtendedCondition::Containers(_) => None,
-        })
+        let mut objectives = Vec::new();
+        if let ExpectationSubject::Service { conditions, .. } = &self.subject {
+            for condition in conditions {
+                if let ServiceCondition::Objective(objective) = condition {
+                    objectives.push(objective);
+                }
+            }
+        } else if let ExpectationSubject::Traffic { conditions, .. } = &self.subject {
+            for condition in conditions {
+                if let TrafficCondition::Objective(objective) = condition {
+                    objectives.push(objective);
+                }
+            }
+        }
+        objectives.into_iter()
     }
 
     /// The standalone containers that it counts, if they are its subject.
     pub(crate) fn counted_containers(&self) -> Option<&ContainerCount> {
-        if let [ExtendedCondition::Containers(count)] = self.extended_conditions() {
-            Some(count)
-        } else {
-            None
+        let ExpectationSubject::Cluster { conditions } = &self.subject else { return None };
+        if let [ClusterCondition::Containers(count)] = &conditions[..] { Some(count) } else { None }
+    }
+
+    /// True if it is about containers, data or objectives, which a fault or a command can change without changing a task.
+    pub(crate) fn looks_beyond_store(&self) -> bool {
+        match &self.subject {
+            ExpectationSubject::Service { conditions, .. } => !conditions.iter().all(ServiceCondition::reads_store),
+            ExpectationSubject::Node { conditions, .. } => {
+                conditions.iter().any(|condition| matches!(condition, NodeCondition::Alive(_)))
+            }
+            ExpectationSubject::Cluster { .. } => self.counted_containers().is_some(),
+            ExpectationSubject::Traffic { conditions, .. } => conditions
+                .iter()
+                .any(|condition| matches!(condition, TrafficCondition::Late(_) | TrafficCondition::Objective(_))),
+            ExpectationSubject::Task { .. } | ExpectationSubject::Command { .. } => false,
         }
     }
 }
@@ -131,6 +154,7 @@ pub fn describe(scenario: &Scenario, label: &str) -> ScenarioInfo {
         file: label.to_owned(),
         seed: scenario.seed,
         params: displayed_parameters(scenario),
+        load_files: scenario.load_files.clone(),
         command_names: names.flat_map(|(name, ids)| ids.iter().map(|id| (*id, name.clone()))).collect(),
     }
 }
@@ -144,7 +168,7 @@ fn displayed_parameters(scenario: &Scenario) -> Vec<(String, String)> {
         }
     }
 
-    let file = Declared::of(&scenario.setup).and_then(|declared| declared.source.as_ref());
+    let file = scenario.declared.source.as_ref();
     let text = file.map_or("", |file| file.text());
     let mut displayed = Vec::new();
     for (name, value) in &scenario.parameters {
@@ -161,7 +185,7 @@ impl Scenario {
     #[doc(hidden)]
     #[must_use]
     pub fn typed_lines(&self) -> Vec<&str> {
-        let session = self.setup.extensions().shell.as_ref();
+        let session = self.setup.shell.as_ref();
         let of_scripts: SortedSet<usize> =
             session.iter().flat_map(|session| &session.source.entries).copied().collect();
         let mut lines =
@@ -176,7 +200,7 @@ impl Scenario {
     #[doc(hidden)]
     #[must_use]
     pub fn expanded_lines(&self) -> Vec<&str> {
-        let session = self.setup.extensions().shell.as_ref();
+        let session = self.setup.shell.as_ref();
         self.lines_of(session.iter().flat_map(|session| &session.source.entries).copied())
     }
 

@@ -142,8 +142,6 @@ impl<'a> SourceText<'a> {
             width: width.max(1),
             bytes: (start, end),
             source: self.shared.clone(),
-            conditions: Box::default(),
-            site: None,
         }
     }
 }

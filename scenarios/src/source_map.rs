@@ -1,11 +1,10 @@
-//! Finds the commands, faults, traffic sources, images and services of a set-up in the user's files.
+//! Finds the commands, faults, traffic sources, images and services of a scenario in the user's files.
 //!
 //! It only reads what the loader has [declared](crate::declared). What that does not tell for certain has no place.
 use std::mem::discriminant;
 
 use reports::analysis::places::{Place, Places};
-use sim_core::model::{FaultKind, CommandId, DockerCommand, Fact, HostId, ObjectId, Setup, TrafficId};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, CommandId, DockerCommand, Fact, HostId, ObjectId, Setup, TrafficId};
 use sim_core::model::command::created::created_services;
 use sim_core::model::setup::by_image::find_by_image;
 use sim_core::kernel::{SimTime, SortedMap};
@@ -18,31 +17,30 @@ use crate::fault_plan::{FaultPlan, leader};
 use crate::runner::RunOutcome;
 use crate::source_file::SourceValue;
 
-/// The files of a set-up.
+/// The files of a scenario.
 #[derive(Clone, Copy)]
 pub struct SourceMap<'a> {
     setup: &'a Setup,
-    /// None if the set-up was not read from a file.
-    declared: Option<&'a Declared>,
+    declared: &'a Declared,
 }
 
 impl<'a> SourceMap<'a> {
-    /// The files from which a set-up was read.
+    /// The files from which a scenario was read.
     #[must_use]
-    pub fn of(setup: &'a Setup) -> Self {
-        SourceMap { setup, declared: Declared::of(setup) }
+    pub fn of(scenario: &'a Scenario) -> Self {
+        SourceMap { setup: &scenario.setup, declared: &scenario.declared }
     }
 
     /// The top of the scenario file. None if the user has no such file.
     #[must_use]
     pub fn scenario(&self) -> Option<SourceValue<'a>> {
-        Some(self.declared?.source.as_ref()?.root())
+        Some(self.declared.source.as_ref()?.root())
     }
 
     /// The line on which a command begins.
     #[must_use]
     pub fn command(&self, command: CommandId) -> Option<Place> {
-        self.line(self.declared?.commands.get(&command.0)?.line)
+        self.line(self.declared.commands.get(&command.0)?.line)
     }
 
     /// The tops of the files that a `stack deploy` has read. Those of later files take precedence, and come first.
@@ -73,7 +71,7 @@ impl<'a> SourceMap<'a> {
             let number = traffic[..source.index()].iter().filter(is_of_image).count();
             return self.image_entry(image)?.get("server.calls")?.items().nth(number);
         }
-        let position = self.declared?.traffic.get(&source.index())?.table?;
+        let position = self.declared.traffic.get(&source.index())?.table?;
         self.timeline_values("traffic").find(|table| table.node.at == position)
     }
 
@@ -85,15 +83,15 @@ impl<'a> SourceMap<'a> {
 
     /// The table of a fault in the timeline, with all the faults that it stands for.
     #[must_use]
-    pub fn fault(&self, time: SimTime, fault: &FaultKind) -> Option<(SourceValue<'a>, &'a [FaultKind])> {
-        let mut entries = self.declared?.faults.iter();
+    pub fn fault(&self, time: SimTime, fault: &Fault) -> Option<(SourceValue<'a>, &'a [Fault])> {
+        let mut entries = self.declared.faults.iter();
         let entry = entries.find(|entry| entry.time == time && entry.faults.contains(fault))?;
         let table = self.timeline_values("fault").find(|table| table.node.at == entry.position)?;
         Some((table, &entry.faults))
     }
 
     fn image_entry(&self, key: &str) -> Option<SourceValue<'a>> {
-        let position = self.declared?.images.iter().find(|image| image.key == key)?.position;
+        let position = self.declared.images.iter().find(|image| image.key == key)?.position;
         let mut entries = self.scenario()?.get("images")?.entries().map(|(_, entry)| entry);
         entries.find(|entry| entry.head() == position)
     }
@@ -106,19 +104,22 @@ impl<'a> SourceMap<'a> {
 
     /// A line of the scenario file.
     fn line(&self, line: usize) -> Option<Place> {
-        Some(self.declared?.source.as_ref()?.place(line))
+        Some(self.declared.source.as_ref()?.place(line))
     }
 }
 
 /// Where the commands, faults, traffic sources and services of a run are written.
 #[must_use]
 pub fn places(scenario: &Scenario, outcome: &RunOutcome) -> Places {
-    let (map, view) = (SourceMap::of(&scenario.setup), outcome.simulation.view());
+    let (map, view) = (SourceMap::of(scenario), outcome.simulation.view());
     let mut places = Places::default();
     // Scripts that are played with another seed can send other commands.
-    let shell = scenario.setup.extensions().shell.as_ref();
+    let shell = scenario.setup.shell.as_ref();
     let is_replayed = shell.is_some_and(|shell| shell.source.seed != view.seed());
-    let Some(declared) = map.declared.filter(|_| !is_replayed) else { return places };
+    if is_replayed {
+ return places;
+ }
+ let declared = map.declared;
 
     let mut definitions = SortedMap::new();
     for record in &outcome.recording.facts {
@@ -162,25 +163,25 @@ pub fn places(scenario: &Scenario, outcome: &RunOutcome) -> Places {
 }
 
 /// The faults that a file asks for, by their times, each with its line.
-struct FaultLines(SortedMap<SimTime, Vec<(FaultKind, usize)>>);
+struct FaultLines(SortedMap<SimTime, Vec<(Fault, usize)>>);
 
 impl FaultLines {
     fn of(declared: &Declared, setup: &Setup, seed: u64) -> Self {
-        let mut by_time: SortedMap<SimTime, Vec<(FaultKind, usize)>> = SortedMap::new();
-        let mut add = |time, faults: &[FaultKind], line| {
+        let mut by_time: SortedMap<SimTime, Vec<(Fault, usize)>> = SortedMap::new();
+        let mut add = |time, faults: &[Fault], line| {
             by_time.entry(time).or_default().extend(faults.iter().map(|fault| (fault.clone(), line)));
         };
         for entry in &declared.faults {
             add(entry.time, &entry.faults, entry.position.line);
         }
-        for (process, outage) in FaultPlan::of(setup).map(|plan| plan.failures(seed)).unwrap_or_default() {
+        for (process, outage) in FaultPlan::of(setup).map(|plan| crate::fault_plan::draw_failures(plan, seed)).unwrap_or_default() {
             add(outage.at, &outage.faults, process.line);
         }
         FaultLines(by_time)
     }
 
     /// The line of a fault that has happened. Equal faults at one time get their lines in order.
-    fn take(&mut self, time: SimTime, fault: &FaultKind) -> Option<usize> {
+    fn take(&mut self, time: SimTime, fault: &Fault) -> Option<usize> {
         let written = self.0.get_mut(&time)?;
         let equal = written.iter().position(|(candidate, _)| candidate == fault);
         let index = equal.or_else(|| written.iter().position(|(candidate, _)| is_aimed(candidate, fault)))?;
@@ -189,7 +190,7 @@ impl FaultLines {
 }
 
 /// True if a fault is the `written` one, with one of its hosts in place of `leader`.
-fn is_aimed(written: &FaultKind, fault: &FaultKind) -> bool {
+fn is_aimed(written: &Fault, fault: &Fault) -> bool {
     let mut hosts: Vec<HostId> = fault.hosts().to_vec();
     for (from, to, _) in fault.links() {
         for end in [from, to] {

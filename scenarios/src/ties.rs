@@ -15,7 +15,6 @@ use sim_core::model::{Subject, TaskId};
 use self::outcome::{Aspect, Outcome};
 use crate::Scenario;
 use crate::budget::work;
-use crate::controllers::has_controllers;
 use crate::runner::further::Purpose;
 use crate::runner::{NoRunObserver, RunOutcome};
 use crate::words::{Words, words};
@@ -78,12 +77,12 @@ impl<'a> TieCheck<'a> {
         let work = work(&run.simulation);
         let affordable = Purpose::Ties.runs(work);
         let has_tasks = run.recording.census.tasks().next().is_some();
-        let first = match has_tasks && affordable >= DRAWS_MIN && !has_controllers(&scenario.setup) {
+        let first = match has_tasks && affordable >= DRAWS_MIN && scenario.controllers.is_empty() {
             true => Outcome::within(scope, scenario, run),
             false => Outcome::default(),
         };
         let count = if first.is_empty() { 0 } else { affordable };
-        let first_seed = scenario.setup.extensions().tie_seed;
+        let first_seed = scenario.setup.tie_seed;
         let tie_seeds = (1..).filter(|tie_seed| *tie_seed != first_seed).take(count).collect();
         let recorded =
             if let Scope::Subject(Subject::Task(task)) = scope { recorded_tie(run, task) } else { None };
@@ -101,7 +100,7 @@ impl<'a> TieCheck<'a> {
     pub fn draw(&self, tie_seed: u64) -> Option<Draw> {
         let mut scenario = self.scenario.clone();
         scenario.setup.settings.ties = Ties::Seeded;
-        scenario.setup.extensions_mut().tie_seed = tie_seed;
+        scenario.setup.tie_seed = tie_seed;
         let run = Purpose::Ties.run(&scenario, self.first.needs(), self.work, &mut NoRunObserver)?;
         Some(Draw { tie_seed, differences: self.first.differences(&scenario, &run) })
     }

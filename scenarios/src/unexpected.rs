@@ -10,10 +10,7 @@ use sim_core::metrics::ObjectIndex;
 use sim_core::model::{ObjectId, ServiceMode, Setup, TaskState, UpdateState};
 
 use crate::runner::{RunOutcome, Verdict, objectives};
-use crate::{
-    Bounds, ClusterCondition, DataCondition, Expectation, ExpectationSubject, ExtendedCondition,
-    RequestCount, Scenario, ServiceCondition, TaskCondition, TrafficCondition, When,
-};
+use crate::{Bounds, ClusterCondition, DataCondition, Expectation, ExpectationSubject, RequestCount, Scenario, ServiceCondition, TaskCondition, TrafficCondition, When};
 
 impl RunOutcome {
     /// The harm that goes on at the end of this run of `scenario`, and that none of its expectations names, the most serious first.
@@ -60,12 +57,12 @@ impl RunOutcome {
         let meter = SiteMeter::new(&self.recording, self.simulation.view());
         let mut harms = Vec::new();
         for site in sites {
-            if scenario.expectations.iter().any(|expectation| expectation.site() == Some(&site.name)) {
+            if scenario.expectations.iter().any(|expectation| expectation.site.as_deref() == Some(&site.name)) {
                 continue;
             }
             for (expectation, judgement) in scenario.expectations.iter().zip(&self.judgements) {
                 let is_of_site = if let ExpectationSubject::Service { name, .. } = &expectation.subject {
-                    expectation.site().is_none() && (*name == site.service || name == site.entry())
+                    expectation.site.as_deref().is_none() && (*name == site.service || name == site.entry())
                 } else if let ExpectationSubject::Traffic { name, .. } = &expectation.subject {
                     site.traffic.as_ref() == Some(name)
                 } else {
@@ -149,12 +146,9 @@ impl<'a> EndState<'a> {
                 of_objectives().filter(|_| gets_them).collect()
             }
             ExpectationSubject::Service { name, conditions }
-                if is_harmed(name) && expectation.site().is_none() =>
+                if is_harmed(name) && expectation.site.as_deref().is_none() =>
             {
-                let extended = expectation.extended_conditions().iter();
-                let released =
-                    conditions.iter().filter_map(|condition| self.of_service(condition, expectation.when));
-                released.chain(extended.filter_map(|condition| self.of_extended(condition))).collect()
+                conditions.iter().filter_map(|condition| self.of_service(condition, expectation.when)).collect()
             }
             ExpectationSubject::Task { task, conditions }
                 if is_harmed(&task.service) && kind == HarmKind::ShortOfSpec =>
@@ -166,7 +160,7 @@ impl<'a> EndState<'a> {
                     ClusterCondition::Leader(hosts) => {
                         Some(Describes::of(hosts.is_empty(), !hosts.is_empty()))
                     }
-                    ClusterCondition::Ready(_) => None,
+                    ClusterCondition::Ready(_) | ClusterCondition::Containers(_) => None,
                 };
                 conditions.iter().filter_map(of_leader).collect()
             }
@@ -186,7 +180,11 @@ impl<'a> EndState<'a> {
 
     fn of_service(&self, condition: &ServiceCondition, when: When) -> Option<Describes> {
         match (condition, self.harm.kind) {
-            (ServiceCondition::Running(bounds), HarmKind::ShortOfSpec) => Some(self.of_replicas(*bounds)),
+            (ServiceCondition::Running(bounds) | ServiceCondition::Alive(bounds), HarmKind::ShortOfSpec) => Some(self.of_replicas(*bounds)),
+            (ServiceCondition::Alive(bounds), HarmKind::TwoWriters) => Some(Describes::of(bounds.min > self.desired, false)),
+            (ServiceCondition::Data(state), HarmKind::LostData) => Some(Describes::of(*state != DataCondition::Kept, *state == DataCondition::Kept)),
+            (ServiceCondition::Data(state), HarmKind::TwoWriters) => Some(Describes::of(*state == DataCondition::Damaged, false)),
+            (ServiceCondition::Objective(objective), HarmKind::ShortOfSpec) => Some(Describes::of(objective.requires_harm(), false)),
             (ServiceCondition::Replicas { running, desired }, HarmKind::ShortOfSpec) => {
                 Some(if running < desired || *running == 0 {
                     self.of_replicas(Bounds::exactly(*running))
@@ -221,24 +219,6 @@ impl<'a> EndState<'a> {
         Describes::of(is_harm, !is_tolerated && bounds.contain(self.desired))
     }
 
-    fn of_extended(&self, condition: &ExtendedCondition) -> Option<Describes> {
-        Some(match (condition, self.harm.kind) {
-            (ExtendedCondition::Alive(bounds), HarmKind::ShortOfSpec) => self.of_replicas(*bounds),
-            (ExtendedCondition::Alive(bounds), HarmKind::TwoWriters) => {
-                Describes::of(bounds.min > self.desired, false)
-            }
-            (ExtendedCondition::Data(state), HarmKind::LostData) => {
-                Describes::of(*state != DataCondition::Kept, *state == DataCondition::Kept)
-            }
-            (ExtendedCondition::Data(state), HarmKind::TwoWriters) => {
-                Describes::of(*state == DataCondition::Damaged, false)
-            }
-            (ExtendedCondition::Objective(objective), HarmKind::ShortOfSpec) => {
-                Describes::of(objective.requires_harm(), false)
-            }
-            _ => return None,
-        })
-    }
 }
 
 fn of_task(condition: &TaskCondition) -> Option<Describes> {

@@ -13,8 +13,7 @@ use std::sync::Arc;
 
 use reports::analysis::untested::Untested;
 use reports::locale::Locale;
-use sim_core::model::{Event, CommandId, ExtendedRecord, Fact, FactId, FactRecord, HostId, ManagerEvent, NoEffect, NodeId, ServiceId, ServiceSpec, UpdateState};
-use sim_core::compat::events::event_of;
+use sim_core::model::{Fact, CommandId, FactRecord, FactId, HostId, ManagerEvent, NoEffect, NodeId, ServiceId, ServiceSpec, UpdateState, InfrastructureEvent};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::setup::{ClientCommand, Stimulus};
@@ -65,6 +64,9 @@ impl Usage {
             Fact::WithoutEffect(reason) => {
                 self.unaffected.entry(record.cause).or_default().push(reason.clone())
             }
+            Fact::Infrastructure(InfrastructureEvent::DiskNotFull { .. }) => {
+ *self.free_disks.entry(record.cause).or_default() += 1;
+ }
             Fact::Manager { host, event: ManagerEvent::Started } => {
                 self.last_manager_start.insert(*host, record.id);
             }
@@ -89,13 +91,6 @@ impl Usage {
         }
     }
 
-    pub(crate) fn extended_fact(&mut self, record: &ExtendedRecord) {
-        if let Some(event) = event_of(record)
-            && let Event::DiskNotFull { .. } = event.fact
-        {
-            *self.free_disks.entry(event.cause).or_default() += 1;
-        }
-    }
 
     /// Reads the services and nodes that have changed at this instant.
     pub(crate) fn instant_over(&mut self, time: SimTime, view: View<'_>) {
@@ -159,7 +154,7 @@ impl Finished<'_> {
     fn commands(&self) -> Vec<(SimTime, &ClientCommand)> {
         // Scripts are played again for each seed.
         let played = self.simulation.view().setup();
-        let setup = if played.extensions().shell.is_some() { played } else { &self.scenario.setup };
+        let setup = if played.shell.is_some() { played } else { &self.scenario.setup };
         let mut all = Vec::new();
         for entry in setup.timeline.iter().filter(|entry| entry.at <= self.simulation.now()) {
             if let Stimulus::Commands { commands, .. } = &entry.stimulus {
@@ -174,7 +169,7 @@ impl Finished<'_> {
         if let Some(entry) = self.declared.commands.get(&command.0).filter(|entry| entry.expects_effect) {
             return Some((entry.line, None));
         }
-        let exchanges = &self.simulation.view().setup().extensions().shell.as_ref()?.exchanges;
+        let exchanges = &self.simulation.view().setup().shell.as_ref()?.exchanges;
         let index = exchanges.partition_point(|exchange| exchange.at <= began).checked_sub(1)?;
         let line = self.declared.script_lines.get(&index).filter(|_| began <= exchanges[index].ended)?;
         Some((*line, Some(exchanges[index].exit)))

@@ -8,8 +8,7 @@ use reports::{Run, metrics_csv, run_json, story};
 use scenarios::reporting::{describe, finished_run};
 use scenarios::runner::{NoRunObserver, RunOptions, run};
 use scenarios::{Scenario, ScenarioOptions};
-use sim_core::model::{FaultKind, IdMap, Setup};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, IdMap, Setup};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::Label;
 use sim_core::{Keep, NoObserver, Simulation};
@@ -38,31 +37,31 @@ const CASES: &[(&str, &str)] = &[
 ];
 
 /// A number for each variant. A new variant does not compile until it has one, and then needs a case.
-fn number(fault: &FaultKind) -> usize {
+fn number(fault: &Fault) -> usize {
     match fault {
-        FaultKind::Crash { .. } => 0,
-        FaultKind::LoseDisk { .. } => 1,
-        FaultKind::Kill { .. } => 2,
-        FaultKind::Stop { .. } => 3,
-        FaultKind::Restart { .. } => 4,
-        FaultKind::Readdress { .. } => 5,
-        FaultKind::Freeze { .. } => 6,
-        FaultKind::Thaw { .. } => 7,
-        FaultKind::SlowDisk { .. } => 8,
-        FaultKind::DiskFull { .. } => 9,
-        FaultKind::FreeDisk { .. } => 10,
-        FaultKind::Cut { .. } => 11,
-        FaultKind::Heal { .. } => 12,
-        FaultKind::Slow { .. } => 13,
-        FaultKind::Loss { .. } => 14,
-        FaultKind::Block { .. } => 15,
-        FaultKind::GossipLoss { .. } => 16,
-        FaultKind::BlockPackets(_) => 17,
-        FaultKind::UnblockPackets(_) => 18,
-        FaultKind::KillTask { .. } => 19,
-        FaultKind::ByHand { .. } => 20,
-        FaultKind::Push { .. } => 21,
-        FaultKind::Registry { .. } => 22,
+        Fault::Crash { .. } => 0,
+        Fault::LoseDisk { .. } => 1,
+        Fault::Kill { .. } => 2,
+        Fault::Stop { .. } => 3,
+        Fault::Restart { .. } => 4,
+        Fault::Readdress { .. } => 5,
+        Fault::Freeze { .. } => 6,
+        Fault::Thaw { .. } => 7,
+        Fault::SlowDisk { .. } => 8,
+        Fault::DiskFull { .. } => 9,
+        Fault::FreeDisk { .. } => 10,
+        Fault::Cut { .. } => 11,
+        Fault::Heal { .. } => 12,
+        Fault::Slow { .. } => 13,
+        Fault::Loss { .. } => 14,
+        Fault::Block { .. } => 15,
+        Fault::GossipLoss { .. } => 16,
+        Fault::BlockPackets(_) => 17,
+        Fault::UnblockPackets(_) => 18,
+        Fault::KillTask { .. } => 19,
+        Fault::ByHand { .. } => 20,
+        Fault::Push { .. } => 21,
+        Fault::Registry { .. } => 22,
     }
 }
 
@@ -133,7 +132,7 @@ fn every_kind_of_fault_is_told_explained_and_measured() {
             for measurement in &recording.measurements {
                 let Some(Label::Fault(id)) = measurement.labels.first() else { continue };
                 let name =
-                    recording.census.fault_name(&recording.census.faults().get(*id).expect("a fault").kind);
+                    recording.census.names().fault(&recording.census.faults().get(*id).expect("a fault").kind);
                 assert!(csv.contains(&name) && json.contains(&name), "{name}");
                 let millis =
                     measurement.value.map_or("never".to_owned(), |nanos| format!("{} ms", nanos / 1_000_000));
@@ -287,7 +286,7 @@ fn trace_hash(setup: Setup) -> u64 {
 fn equal_setups_give_equal_runs() {
     let overlapping = "disk_full: m1, for: 50s } }, { at: 22s, fault: { disk_full: m1, log: spared, for: 2s";
     let (first, second) = (swarm_with(overlapping).setup, swarm_with(overlapping).setup);
-    assert_eq!((&first.timeline, first.extensions()), (&second.timeline, second.extensions()));
+    assert_eq!((&first.timeline, first), (&second.timeline, second));
     let expected = trace_hash(first.clone());
     assert_eq!(trace_hash(Setup { timeline: second.timeline, ..first.clone() }), expected);
     let mut zones = IdMap::new();

@@ -4,9 +4,7 @@ use scenarios::entries::{EntryKind, WrittenEntry};
 use scenarios::load::parse_without;
 use scenarios::runner::{NoRunObserver, RunOptions, RunOutcome, run};
 use scenarios::{Scenario, ScenarioOptions};
-use sim_core::model::FaultKind;
-use sim_core::record::events::Faults;
-use sim_core::compat::notes::fault_of;
+use sim_core::model::Fault;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::{Label, Measurement};
 use stacks::Client;
@@ -28,14 +26,14 @@ fn outcome(scenario: &Scenario) -> RunOutcome {
 /// Each fault and repair of hosts: its second, whether it is a repair, and the names of its hosts.
 fn host_faults(scenario: &Scenario) -> Vec<(u64, bool, Vec<String>)> {
     let setup = &scenario.setup;
-    let describe = |at: SimTime, fault: FaultKind| {
+    let describe = |at: SimTime, fault: Fault| {
         let names = fault.hosts().iter().map(|host| setup.hosts[*host].name.clone());
         (at.since(SimTime::ZERO).as_secs(), fault.is_repair(), names.collect())
     };
     let faults = setup
         .timeline
         .iter()
-        .filter_map(|entry| Some((entry.at, fault_of(&entry.stimulus, setup.extensions())?)));
+        .filter_map(|entry| Some((entry.at, entry.stimulus.fault().cloned()?)));
     faults.map(|(at, fault)| describe(at, fault)).collect()
 }
 

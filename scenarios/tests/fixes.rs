@@ -164,7 +164,7 @@ fn each_rule_has_its_sentences_and_edits_that_give_the_run_that_was_tried() {
             let is_due =
                 index < own_cases || effort::runs_all() && rules.len() == 1 || !confirmed.contains(&rules);
             // A trial keeps the times of a script, which the edited script works out again.
-            let has_script = scenario.setup.extensions().shell.is_some();
+            let has_script = scenario.setup.shell.is_some();
             if !is_due || has_script && index >= own_cases {
                 continue;
             }

@@ -25,7 +25,7 @@ fn parsed(images: &str, commands: &[&str]) -> Result<Setup, String> {
 /// The behaviour of an image after these commands.
 fn described(images: &str, commands: &[&str], reference: &str) -> (ImageProfile, DataBehaviour) {
     let setup = parsed(images, commands).unwrap_or_else(|errors| panic!("{errors}"));
-    let data = setup.extensions().data_of(reference).cloned().unwrap_or_default();
+    let data = setup.data_of(reference).cloned().unwrap_or_default();
     (setup.images.profile(reference, HostId(0)).clone(), data)
 }
 

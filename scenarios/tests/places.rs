@@ -57,7 +57,7 @@ fn a_generated_scenario_has_only_the_lines_of_its_stack_file() {
     let mut scenario = read(&text, "stack.yml");
     assert_eq!(places(&scenario, &outcome(&scenario)).entries.len(), 2);
     let files = [StackFile { name: "stack.yml".to_owned(), contents: stack.into() }];
-    mark_generated(&mut scenario.setup, "<generated>".to_owned(), &files);
+    mark_generated(&mut scenario, "<generated>".to_owned(), &files);
     let places = places(&scenario, &outcome(&scenario));
     assert!(places.entries.is_empty());
     assert_eq!(shown(places.of_service("shop_web")), "stack.yml:3");

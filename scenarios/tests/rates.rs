@@ -89,7 +89,7 @@ fn all_ways_to_save_a_table_give_the_same_curve() {
         b"time,rate\r2026-03-31 14:30,1250\r2026-03-31 13:00,1.5\r",
     ];
     let requests = |scenario: &Scenario| {
-        let curve = &scenario.setup.extensions().rate_curves["users"];
+        let curve = &scenario.setup.rate_curves["users"];
         [1, 45, 90, 120].map(|minutes| {
             curve.requests(Default::default(), SimTime::from_secs(60 * minutes).since(SimTime::ZERO))
         })
@@ -203,7 +203,7 @@ fn an_excerpt_of_a_day_begins_at_its_first_row_and_a_daily_curve_at_midnight() {
     assert_close(sent_per_minute("rates: load.csv, repeat: 2m", afternoon), [90, 150, 90, 150], 1);
 
     let curves = |keys: &str, file: &str| {
-        parse(keys, file.as_bytes()).expect(keys).setup.extensions().rate_curves.clone()
+        parse(keys, file.as_bytes()).expect(keys).setup.rate_curves.clone()
     };
     for (first, last, keys) in [(13, 14, "repeat: 1d"), (13, 14, "for: 1d"), (6, 22, "for: 2m")] {
         let list = format!("rates: [{{ at: {first}h, rate: 1/s }}, {{ at: {last}h, rate: 2/s }}], {keys}");
@@ -244,6 +244,6 @@ fn the_settings_of_kubernetes_survive_a_load_file() {
     let mut scenario = parse("rates: load.csv", b"0s,1\n").expect("it is valid");
     let mut settings = scenarios::kubernetes::Settings::default();
     settings.toleration = Some(SimTime::from_secs(7).since(SimTime::ZERO));
-    settings.override_in(&mut scenario.setup);
+    scenario.setup.changed_kubernetes = Some(settings);
     assert_eq!(scenarios::kubernetes::Settings::of(&scenario.setup), settings);
 }

@@ -125,7 +125,7 @@ fn storms_with_an_application_bring_about_every_kind_of_extended_fact() {
             Scenario::parse(&text, "storm", &ScenarioOptions::default()).expect("a correct scenario");
         let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
         let recording = runner::run(&scenario, options, &mut NoRunObserver).recording;
-        kinds.extend(recording.extended_facts().iter().map(|record| record.fact.kind()));
+        kinds.extend(recording.details().map(|record| record.fact.kind()));
     }
     assert_eq!(
         kinds,

@@ -40,31 +40,25 @@ use std::sync::Arc;
 
 pub(crate) use self::clients::LeaderAnswer;
 pub(crate) use self::fast_forward::FastForward;
-use self::gossip::GossipBridge;
 pub(crate) use self::host::{Host, Power};
+use self::gossip::GossipBridge;
 use self::host_table::HostTable;
 use self::programs::Programs;
 use self::quiet::Quiet;
 use crate::kernel::queue::TimerId;
 use crate::kernel::{Shared, SimDuration, SimTime, SortedMap, SortedSet};
 use crate::manager::Manager;
-use crate::model::RunInput;
+use crate::model::{Setup, CommandId, DockerCommand, FactId, Fault, FaultLog, Heading, HostId, NodeId, RecordChange};
 use crate::model::details::DetailsByCommand;
-use crate::model::{
-    CommandId, DockerCommand, FactId, FaultKind, FaultLog, Heading, HostId, NodeId, RecordChange,
-};
 use crate::net::{Direction, Net, Stalls};
 use crate::node::{DockerClients, refused_handshake};
-use crate::protocol::{
-    AgentTimer, CallId, Component, DispatcherRequest, Effects, Envelope, Event, ManagerTimer, NodeTimer,
-    Request, Response, RpcMessage, Timer,
-};
+use crate::protocol::{AgentTimer, CallId, Component, DispatcherRequest, Effects, Envelope, Event, ManagerTimer, NodeTimer, Request, Response, RpcMessage, Timer};
 use crate::traffic::TrafficEngine;
 
 /// All hosts and the network between them.
 #[derive(Clone, Debug)]
 pub(crate) struct SimulatedCluster {
-    pub(crate) setup: Arc<RunInput>,
+    pub(crate) setup: Arc<Setup>,
     pub(crate) seed: u64,
     pub(crate) hosts: HostTable,
     /// The hosts whose manager runs, or ran before the current step. Searching all hosts would be too slow.
@@ -104,6 +98,8 @@ pub(crate) struct SimulatedCluster {
     pub(crate) omits_proxies: bool,
     /// The entries of the timeline that are still to come, by time and place.
     pub(crate) awaited: SortedSet<(SimTime, u32)>,
+    /// What is left out of the timeline.
+    pub(crate) skipped: timeline::Skipped,
     /// The commands that were added during the run.
     added_commands: SortedMap<CommandId, Arc<DockerCommand>>,
     /// The results of finished commands as values. Nothing in the cluster depends on them.
@@ -337,13 +333,13 @@ impl SimulatedCluster {
     /// Applies a link fault, or ends the one that it heals. False if nothing changes.
     pub(crate) fn apply_link_fault(
         &mut self,
-        fault: &FaultKind,
+        fault: &Fault,
         fact: FactId,
         ended: Option<FactId>,
         effects: &mut Effects,
     ) -> bool {
         let is_change = match (fault, ended) {
-            (FaultKind::Heal { from, to, one_way }, Some(ended)) => {
+            (Fault::Heal { from, to, one_way }, Some(ended)) => {
                 self.net.end((*from, *to), *one_way, ended, fact)
             }
             _ => self.net.apply(fault, fact),

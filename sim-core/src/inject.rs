@@ -3,82 +3,91 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use crate::cluster::{Power, SimulatedCluster, View};
-use crate::compat::events::record_note;
 use crate::kernel::SimDuration;
-use crate::model::{
-    Action, AppliedFault, ContainerAction, Fact, FactId, FaultKind, HostId, InfrastructureEvent, NoEffect,
-    TaskId, TaskState,
-};
+use crate::model::{AppliedFault, ContainerAction, Fact, FactId, Fault, HostId, InfrastructureEvent, NoEffect, TaskId, TaskState};
 use crate::node::DockerClients;
 use crate::protocol::{Effects, FullDisk};
+use crate::model::setup::{ClientCommand, Stimulus, TimelineEntry};
 
 /// Applies one entry of the timeline.
 pub(crate) fn stimulate(cluster: &mut SimulatedCluster, entry: usize, effects: &mut Effects) {
-    let setup = Arc::clone(&cluster.setup);
-    let (time, action) = &setup.timeline[entry];
-    if matches!(action, Action::Omitted) {
+    if cluster.skipped.entries.contains(&entry) {
         return;
     }
+    let setup = Arc::clone(&cluster.setup);
+    let TimelineEntry { at, stimulus } = &setup.timeline[entry];
+
     cluster.end_quiet(effects.now());
     cluster.traffic.before_change(effects.now());
     effects.set_cause(FactId::START);
-    cluster.awaited.remove(&(*time, entry as u32));
-    match action {
-        Action::Commands { host, commands } => {
-            if let Some((host, address)) =
-                host.zip(commands.iter().find_map(|command| setup.command(command.id).address))
-            {
-                effects.addresses.set_next(host, address);
-                effects.addresses.take_next(host);
-            }
-            cluster.run_commands(*host, commands.iter().cloned().collect(), effects);
-        }
-        Action::Fault { kind, ends, released } => {
+    cluster.awaited.remove(&(*at, entry as u32));
+
+    match stimulus {
+        Stimulus::Commands { host, commands } => run_commands(cluster, *host, commands, effects),
+        Stimulus::Fault(fault) => record_and_apply(cluster, entry, fault, None, effects),
+        Stimulus::Healing { of, fault } => {
             // The start of the run is not a fault, so the end of a fault that has not begun ends nothing.
-            let ends = ends.map(|of| cluster.fault_facts.get(&of).copied().unwrap_or(FactId::START));
-            let id = released.record(ends, effects);
-            cluster.fault_facts.insert(entry, id);
-            cluster.faults.add(AppliedFault {
-                id,
-                time: *time,
-                kind: Arc::clone(kind),
-                ends,
-                entry: Some(entry),
-                released: released.clone(),
-            });
-            apply_fault(cluster, kind, id, ends, effects);
-            cluster.capture_links(kind, effects);
+            let ends = cluster.fault_facts.get(of).copied().unwrap_or(FactId::START);
+            record_and_apply(cluster, entry, fault, Some(ends), effects);
         }
-        Action::Omitted => {}
-        Action::Note(text) => record_note(text, effects),
-        Action::Traffic(traffic) => cluster.begin_traffic(*traffic, effects),
+        Stimulus::Note(text) => _ = effects.fact(Fact::Note { text: Arc::clone(text) }),
+        Stimulus::Traffic(traffic) => cluster.begin_traffic(*traffic, effects),
     }
+
     cluster.machine_changed(effects);
     if cluster.fast_forward.is_some() {
         cluster.traffic.follow_timeline(cluster.net.random_loss().is_some());
     }
 }
 
+fn run_commands(cluster: &mut SimulatedCluster, host: Option<HostId>, commands: &[ClientCommand], effects: &mut Effects) {
+    let commands: VecDeque<ClientCommand> =
+        commands.iter().filter(|command| !cluster.skipped.commands.contains(&command.id)).cloned().collect();
+
+    if let Some((host, address)) = host.zip(commands.iter().find_map(|command| command.adopts_address)) {
+        effects.addresses.set_next(host, address);
+        effects.addresses.take_next(host);
+    }
+    cluster.run_commands(host, commands, effects);
+}
+
+/// Records the fault of an entry, and applies it. `ends` is the earlier fault whose duration is over, if any.
+fn record_and_apply(
+    cluster: &mut SimulatedCluster,
+    entry: usize,
+    fault: &Arc<Fault>,
+    ends: Option<FactId>,
+    effects: &mut Effects,
+) {
+    let id = effects.fault(fault, ends, &cluster.setup);
+    let time = cluster.setup.timeline[entry].at;
+    cluster.fault_facts.insert(entry, id);
+    cluster.faults.add(AppliedFault { id, time, kind: Arc::clone(fault), ends, entry: Some(entry) });
+
+    apply_fault(cluster, fault, id, ends, effects);
+    cluster.capture_links(fault, effects);
+}
+
 /// Applies the fault that a fact has recorded. `ended` is the earlier fault that this one repairs, if its duration is over.
 fn apply_fault(
     cluster: &mut SimulatedCluster,
-    fault: &FaultKind,
+    fault: &Fault,
     fact: FactId,
     ended: Option<FactId>,
     effects: &mut Effects,
 ) {
     match fault {
-        FaultKind::Crash { hosts } => each(cluster, hosts, fact, effects, crash),
-        FaultKind::Kill { hosts, containers_survive } => {
+        Fault::Crash { hosts } => each(cluster, hosts, fact, effects, crash),
+        Fault::Kill { hosts, containers_survive } => {
             let survive = *containers_survive;
             each(cluster, hosts, fact, effects, |cluster, host, effects| {
                 kill(cluster, host, survive, effects)
             });
         }
-        FaultKind::LoseDisk { hosts } => each(cluster, hosts, fact, effects, lose_disk),
-        FaultKind::Stop { hosts } => each(cluster, hosts, fact, effects, stop),
-        FaultKind::Restart { hosts } => each(cluster, hosts, fact, effects, restart),
-        FaultKind::Readdress { host, address } => {
+        Fault::LoseDisk { hosts } => each(cluster, hosts, fact, effects, lose_disk),
+        Fault::Stop { hosts } => each(cluster, hosts, fact, effects, stop),
+        Fault::Restart { hosts } => each(cluster, hosts, fact, effects, restart),
+        Fault::Readdress { host, address } => {
             let running = cluster.host_mut(*host);
             if running.power == Power::On && !running.node.engine_ends() {
                 without_effect(NoEffect::EngineRuns(*host), effects);
@@ -86,35 +95,35 @@ fn apply_fault(
                 effects.addresses.set_next(*host, *address);
             }
         }
-        FaultKind::Freeze { hosts } => each(cluster, hosts, fact, effects, freeze),
-        FaultKind::Thaw { hosts } => each(cluster, hosts, fact, effects, thaw),
-        FaultKind::Cut { from, to, one_way }
-        | FaultKind::Heal { from, to, one_way }
-        | FaultKind::Slow { from, to, one_way, .. }
-        | FaultKind::Loss { from, to, one_way, .. }
-        | FaultKind::Block { from, to, one_way, .. }
-        | FaultKind::GossipLoss { from, to, one_way, .. } => {
+        Fault::Freeze { hosts } => each(cluster, hosts, fact, effects, freeze),
+        Fault::Thaw { hosts } => each(cluster, hosts, fact, effects, thaw),
+        Fault::Cut { from, to, one_way }
+        | Fault::Heal { from, to, one_way }
+        | Fault::Slow { from, to, one_way, .. }
+        | Fault::Loss { from, to, one_way, .. }
+        | Fault::Block { from, to, one_way, .. }
+        | Fault::GossipLoss { from, to, one_way, .. } => {
             let heals_all = fault.is_repair() && ended.is_none();
             let opens_firewall = heals_all && effects.infrastructure.heal(*from, *to, *one_way);
             if !cluster.apply_link_fault(fault, fact, ended, effects) && !opens_firewall {
                 without_effect(NoEffect::SameLink { from: *from, to: *to, one_way: *one_way }, effects);
             }
         }
-        FaultKind::Registry { .. } | FaultKind::Push { .. } => {
+        Fault::Registry { .. } | Fault::Push { .. } => {
             Arc::make_mut(&mut effects.registries).apply(fault);
             effects.image_usage.add_fault(fault, fact);
         }
-        FaultKind::KillTask { task } => kill_task(cluster, task, effects),
-        FaultKind::ByHand { task, action } => act_on_container(cluster, task, *action, effects),
-        FaultKind::SlowDisk { hosts, by } => each(cluster, hosts, fact, effects, |cluster, host, effects| {
+        Fault::KillTask { task } => kill_task(cluster, task, effects),
+        Fault::ByHand { task, action } => act_on_container(cluster, task, *action, effects),
+        Fault::SlowDisk { hosts, by } => each(cluster, hosts, fact, effects, |cluster, host, effects| {
             slow_disk(cluster, host, *by, ended, effects);
         }),
-        FaultKind::DiskFull { hosts, log } => {
+        Fault::DiskFull { hosts, log } => {
             hosts
                 .iter()
                 .for_each(|host| effects.infrastructure.fill_disk(*host, FullDisk { fact, log: *log }));
         }
-        FaultKind::FreeDisk { hosts } => {
+        Fault::FreeDisk { hosts } => {
             for host in hosts {
                 if ended.is_none() && effects.infrastructure.full_disk(*host).is_none() {
                     let event = InfrastructureEvent::DiskNotFull { host: *host };
@@ -123,8 +132,8 @@ fn apply_fault(
             }
             hosts.iter().for_each(|host| effects.infrastructure.free_disk(*host, ended, fact));
         }
-        FaultKind::BlockPackets(firewall) => effects.infrastructure.close(firewall, fact),
-        FaultKind::UnblockPackets(firewall) => effects.infrastructure.open(firewall, ended),
+        Fault::BlockPackets(firewall) => effects.infrastructure.close(firewall, fact),
+        Fault::UnblockPackets(firewall) => effects.infrastructure.open(firewall, ended),
     }
 }
 

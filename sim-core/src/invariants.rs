@@ -43,13 +43,13 @@ mod updates;
 use std::fmt;
 
 pub use self::exception::Exception;
-use self::scheduling::SchedulingChecks;
 pub use self::scheduling::{Coverage, scheduling_invariants};
+use self::scheduling::SchedulingChecks;
 use self::seen::Seen;
 use crate::cluster::SimulatedCluster;
 use crate::kernel::{SimTime, SortedMap};
 use crate::manager::Manager;
-use crate::model::{EventRecord, HostId, IdMap, Setup};
+use crate::model::{FactRecord, HostId, IdMap, Setup};
 use crate::protocol::{Effects, LogId};
 
 /// Log indexes kept for comparison. A member that lags further behind is compared again once it has caught up.
@@ -88,7 +88,7 @@ pub(crate) trait Invariant: fmt::Debug + Send + CloneInvariant {
     }
 
     /// Checks what has just been recorded.
-    fn after_fact(&mut self, _record: &EventRecord<'_>) -> Result<(), String> {
+    fn after_fact(&mut self, _record: &FactRecord) -> Result<(), String> {
         Ok(())
     }
 
@@ -197,7 +197,7 @@ impl Checks {
         each(invariants, &mut self.violations, (time, event), check);
     }
 
-    pub(crate) fn after_fact(&mut self, record: &EventRecord<'_>, event: u64) {
+    pub(crate) fn after_fact(&mut self, record: &FactRecord, event: u64) {
         for invariants in self.histories.values_mut().chain([&mut self.run]) {
             let check = |invariant: &mut dyn Invariant| invariant.after_fact(record);
             each(invariants, &mut self.violations, (record.time, event), check);

@@ -61,7 +61,6 @@
 pub mod bench;
 pub mod client;
 pub mod cluster;
-pub mod compat;
 pub mod gossip;
 mod inject;
 pub mod invariants;

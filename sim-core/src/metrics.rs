@@ -37,23 +37,20 @@ mod totals;
 mod tests;
 
 use self::availability::AvailabilityTracker;
-pub use self::availability::Readiness;
-pub use self::names::Names;
 use self::node_losses::NodeLosses;
-pub(crate) use self::object_index::proxy_failure;
-pub use self::object_index::{AllocatedNetwork, NodeEntry, ObjectIndex, ServiceEntry, TaskCounts, TaskEntry};
 use self::obstacles::tracker::{Moment, ObstacleTracker};
-pub use self::origins::Origins;
-pub use self::repetitions::Repetitions;
 use crate::cluster::view::View;
 use crate::kernel::{BitSet, Shared, SimDuration, SimTime, SortedSet};
-use crate::model::{
-    AppliedFault, EventRecord, Fact, FactId, FactRecord, FailureCause, HostId, IdMap, NodeId, ServiceId,
-    TrafficId,
-};
+use crate::model::{AppliedFault, FactRecord, Fact, FactId, FailureCause, HostId, IdMap, NodeId, ServiceId, TrafficId};
 use crate::store::Store;
 use crate::traffic::Tally;
 use crate::volumes::Volumes;
+pub use self::availability::Readiness;
+pub use self::names::Names;
+pub use self::object_index::{AllocatedNetwork, NodeEntry, ObjectIndex, ServiceEntry, TaskCounts, TaskEntry};
+pub use self::origins::Origins;
+pub use self::repetitions::Repetitions;
+pub(crate) use self::object_index::proxy_failure;
 
 /// All metrics, in the order in which JSON and CSV list them. A metric keeps its index from one version to the next.
 pub const METRICS: &[MetricKind] = &[
@@ -195,7 +192,7 @@ impl<'a> MetricContext<'a> {
     }
 
     /// The fault to blame for the loss of a task. If the managers have lost its node, the one that has silenced the node.
-    fn fault_of_loss(&self, record: &EventRecord<'_>) -> Option<&'a AppliedFault> {
+    fn fault_of_loss(&self, record: &FactRecord) -> Option<&'a AppliedFault> {
         let traced = || self.blamed(self.fault_behind(record.id)?, record.id);
         self.objects.silencing_fault(record.cause).or_else(traced)
     }
@@ -244,7 +241,7 @@ crate::kernel::clone_boxed!(pub(crate) CloneMetric for Metric);
 /// Computes one metric during a run.
 pub(crate) trait Metric: std::fmt::Debug + Send + Sync + CloneMetric {
     /// Called for each event.
-    fn event(&mut self, _record: &EventRecord<'_>, _context: MetricContext<'_>) {}
+    fn event(&mut self, _record: &FactRecord, _context: MetricContext<'_>) {}
 
     /// Called at the end of each instant in which services changed.
     fn instant_over(&mut self, _time: SimTime, _context: MetricContext<'_>) {}
@@ -394,12 +391,11 @@ impl Metrics {
             self.objects.silencing_faults.insert(record.id, fault);
         }
         let context = MetricContext { objects: &self.objects, origins: &self.origins };
-        let event = self.objects.faults.event(record);
-        self.obstacles.event(&event, context, &self.availability);
-        self.availability.event(&event, context, store);
+        self.obstacles.event(record, context, &self.availability);
+        self.availability.event(record, context, store);
         // No metric is about load balancers.
         if !self.objects.is_elsewhere(record) && !matches!(record.fact, Fact::Backends { .. }) {
-            self.metrics.iter_mut().for_each(|metric| metric.event(&event, context));
+            self.metrics.iter_mut().for_each(|metric| metric.event(record, context));
         }
     }
 
@@ -408,13 +404,13 @@ impl Metrics {
         self.objects.faults.add(fault.clone());
     }
 
-    /// Processes an event that has no fact.
-    pub(crate) fn further_event(&mut self, event: &EventRecord<'_>) {
-        self.advance(event.time);
+    /// Processes a fact that is a detail.
+    pub(crate) fn detail(&mut self, record: &FactRecord) {
+        self.advance(record.time);
         let context = MetricContext { objects: &self.objects, origins: &self.origins };
-        self.obstacles.event(event, context, &self.availability);
-        self.availability.event(event, context, || None);
-        self.metrics.iter_mut().for_each(|metric| metric.event(event, context));
+        self.obstacles.event(record, context, &self.availability);
+        self.availability.event(record, context, || None);
+        self.metrics.iter_mut().for_each(|metric| metric.event(record, context));
     }
 
     /// Ends an instant: no more facts follow at this time.

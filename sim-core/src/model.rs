@@ -10,13 +10,10 @@ pub mod constraint;
 pub mod csv;
 pub mod details;
 pub mod endpoint;
-pub(crate) mod event;
 pub mod explanation;
-pub mod extended_fault;
 pub mod fact;
 pub mod failure;
 pub mod fault;
-pub(crate) mod fault_kind;
 pub mod file;
 pub mod generic;
 pub mod go_template;
@@ -24,7 +21,6 @@ pub mod hindrance;
 pub mod ids;
 pub mod image;
 pub mod initial_state;
-pub(crate) mod input;
 pub mod journal;
 pub mod json;
 pub mod network;
@@ -35,7 +31,6 @@ pub mod obstacle;
 pub(crate) mod paged;
 pub mod program;
 pub mod request_reason;
-pub mod reserved;
 pub mod resources;
 mod root_certificate;
 pub mod sabotage;
@@ -43,7 +38,6 @@ pub mod service;
 pub mod setup;
 pub mod spec;
 pub mod standalone;
-mod swarm_extras;
 pub mod task;
 pub mod template;
 pub mod token;
@@ -51,23 +45,18 @@ pub mod unix_path;
 pub mod version;
 pub mod volume;
 
-pub use cluster::{Cluster, ClusterSpec, HEARTBEAT_EPSILON, RaftConfig, TokenGenerations};
+pub use cluster::{Cluster, ClusterSpec, ExternalCa, HEARTBEAT_EPSILON, RaftConfig, TokenGenerations};
 pub use command::DockerCommand;
 pub use constraint::{Constraint, ConstraintError};
 pub use endpoint::{
     AttachedNetwork, BackendChange, BackendEvent, EndpointId, EndpointRecord, RecordChange, RecordEvent,
     ServiceRecord,
 };
-pub use event::FaultLog;
-pub use event::EventRecord;
-pub use event::Event;
-pub use event::AppliedFault;
 pub use explanation::{ExplainRequest, Explanation, Explanations};
-pub use extended_fault::{ExtendedFault, Firewall, LogOnFullDisk, Packets};
 pub use fact::InfrastructureEvent;
 pub use fact::{Absence, MemoryShare, MissingNeed, NeedFact, NeedReaction, OomKill, OomScope};
 pub use fact::{
-    CommandId, ContainerEvent, ExtendedFact, ExtendedRecord, Fact, FactId, FactRecord, FactValue, Loss,
+    CommandId, ContainerEvent, Fact, FactId, FactRecord, FactValue, Loss,
     ManagerEvent, NoEffect, RaftRole, RequestsFailed, SessionEvent, Subject,
 };
 pub use fact::{DataEvent, DataFact, LeftCopy};
@@ -75,16 +64,11 @@ pub use fact::{ProxyFact, ProxyFailure, ProxyProblem};
 pub use fact::{StandaloneEvent, StandaloneFact};
 pub use failure::{Failure, FailureCause, FailureDetail};
 pub(crate) use fault::Heading;
-pub use fault::{ContainerAction, EndSignal, Fault, Place, RegistryState, SwarmPort};
-pub use fault_kind::FaultKind;
+pub use fault::{AppliedFault, FaultLog, Firewall, LogOnFullDisk, Packets, ContainerAction, EndSignal, Fault, Place, RegistryState, SwarmPort};
 pub use file::{File, FileKind, FileReference, FileSpec, FileTarget};
 pub use ids::{
     ClusterId, FileId, HostId, IdMap, NetworkId, NodeId, ObjectId, ServiceId, TaskId, TrafficId, ZoneId,
 };
-pub(crate) use input::Action;
-pub use input::RunInput;
-pub use input::ImageBehaviour;
-pub use input::CommandOptions;
 pub use network::{
     AllocatedSubnet, Endpoint, Network, NetworkAttachment, NetworkSpec, Subnet, SubnetSpec, VirtualIp,
 };
@@ -103,8 +87,6 @@ pub use spec::{
     PublishMode, ResourceRequirements, RestartCondition, RestartPolicy, ServiceMode, ServiceSpec, TaskSpec,
     TransportProtocol, UpdateConfig, UpdateOrder,
 };
-pub use swarm_extras::ExternalCa;
-pub(crate) use swarm_extras::SwarmExtras;
 pub(crate) use task::SlotTuple;
 pub use task::{Slot, Task, TaskState, TaskStatus};
 pub use volume::{

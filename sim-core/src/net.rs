@@ -19,7 +19,7 @@ use std::collections::VecDeque;
 
 use self::overlay::Overlays;
 use crate::kernel::{Ppm, SimDuration, SimTime, SortedMap, StateDigest, Stream};
-use crate::model::{FactId, FaultKind, Heading, HostId, IdMap, Place, SwarmPort};
+use crate::model::{FactId, Fault, Heading, HostId, IdMap, Place, SwarmPort};
 use crate::protocol::capture::LinkFaults;
 use crate::protocol::{CallId, Component, Envelope};
 
@@ -321,7 +321,7 @@ impl Net {
     }
 
     /// Applies a fault of links. False if it changes nothing.
-    pub(crate) fn apply(&mut self, fault: &FaultKind, fact: FactId) -> bool {
+    pub(crate) fn apply(&mut self, fault: &Fault, fact: FactId) -> bool {
         self.overlays.apply(fault, fact)
     }
 

@@ -18,7 +18,7 @@ use crate::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use crate::manager::api::find_service;
 use crate::model::command::{ClientWait, DockerCommand, ServiceCommand, ServiceCreate, StackCommand};
 use crate::model::details::ObjectChange;
-use crate::model::{Action, CommandId, Event, Fact, FactRecord, FaultKind, HostId, RunInput, ServiceId};
+use crate::model::{CommandId, Fact, FactRecord, Fault, HostId, Setup, ServiceId, Stimulus};
 use crate::store::Store;
 
 /// The progress that one client showed while it waited for one service.
@@ -96,10 +96,10 @@ struct Client {
 
 impl Clients {
     /// Starts without any waiting client.
-    pub(crate) fn new(setup: &RunInput) -> Self {
+    pub(crate) fn new(setup: &Setup) -> Self {
         let mut commands = BTreeMap::new();
-        for (_, action) in &setup.timeline {
-            let Action::Commands { commands: typed, .. } = action else { continue };
+        for entry in &setup.timeline {
+            let Stimulus::Commands { commands: typed, .. } = &entry.stimulus else { continue };
             for typed in typed {
                 commands.insert(typed.id, Arc::clone(&typed.command));
             }
@@ -158,7 +158,7 @@ impl Clients {
             }
         } else if let Fact::Answer { command, exit, .. } = fact {
             self.begin(*command, *exit == 0, record, view);
-        } else if let Event::Fault(fault) = view.faults().event(record).fact {
+        } else if let Fact::Fault { fault } = fact {
             self.apply_fault(fault, record.time);
         }
     }
@@ -272,8 +272,8 @@ impl Clients {
     }
 
     /// Ends the clients on hosts that lose power.
-    fn apply_fault(&mut self, fault: &FaultKind, now: SimTime) {
-        let (FaultKind::Crash { hosts } | FaultKind::LoseDisk { hosts }) = fault else { return };
+    fn apply_fault(&mut self, fault: &Fault, now: SimTime) {
+        let (Fault::Crash { hosts } | Fault::LoseDisk { hosts }) = fault else { return };
         let over = &mut self.over;
         self.waiting.retain(|_, client| {
             let lives = !hosts.contains(&client.host);

@@ -21,17 +21,15 @@ use std::panic::RefUnwindSafe;
 use std::sync::Arc;
 
 pub(crate) use self::catalog::{Address, ListedService, ListedTask, Owner, Surroundings, catalog};
-pub use self::listing::{ListedRoute, ListedUpstream};
-pub use self::review::{
-    Declared, DeclaredPort, DeclaredRoute, INGRESS, Notice, ProxySettings, Reviewer, RouteKind,
-};
-use self::routing::Routing;
 pub(crate) use self::routing::{Action, Destination, Forward, Upstream};
 pub(crate) use self::running::RunningProxy;
+pub use self::listing::{ListedRoute, ListedUpstream};
+pub use self::review::{Declared, DeclaredPort, DeclaredRoute, INGRESS, Notice, ProxySettings, Reviewer, RouteKind};
+use self::routing::Routing;
 use crate::kernel::{SimDuration, Stream};
-use crate::model::setup::{Extensions, ProxyKind, ProxySetup, RequestUrl};
+use crate::model::setup::{ProxyKind, ProxySetup, RequestUrl};
 use crate::model::spec::{ContainerSpec, ServiceSpec};
-use crate::model::{Labels, ProxyProblem};
+use crate::model::{Labels, ProxyProblem, Setup};
 
 /// The shortest time between two regular polls.
 pub const POLL_MIN: SimDuration = SimDuration::from_millis(100);
@@ -135,13 +133,13 @@ pub fn poll_interval(setup: &ProxySetup, container: &ContainerSpec) -> Option<Si
 
 /// Why the proxy in a container exits at its start, and the flag concerned. None if it starts, or if there is no proxy.
 #[must_use]
-pub fn rejection(extensions: &Extensions, container: &ContainerSpec) -> Option<(ProxyProblem, String)> {
-    program(extensions.proxy_of(&container.image)?, container).rejection()
+pub fn rejection(setup: &Setup, container: &ContainerSpec) -> Option<(ProxyProblem, String)> {
+    program(setup.proxy_of(&container.image)?, container).rejection()
 }
 
 /// True if there is such a reason.
-pub(crate) fn is_rejected(input: &crate::model::RunInput, container: &ContainerSpec) -> bool {
-    let proxy = input.program(&container.image).proxy.as_ref();
+pub(crate) fn is_rejected(input: &crate::model::Setup, container: &ContainerSpec) -> bool {
+    let proxy = input.proxy_of(&container.image);
     proxy.is_some_and(|proxy| program(proxy, container).rejection().is_some())
 }
 

@@ -3,8 +3,8 @@
 //! A run with ten thousand tasks has a million facts, and most tests need none of them. Reports that print
 //! facts or follow causes must request them before the run.
 pub mod counterfactuals;
-pub mod events;
 mod forgetting;
+mod lookups;
 pub mod measures;
 mod networks;
 pub mod quotations;
@@ -14,18 +14,17 @@ pub mod restart_loops;
 mod sampler;
 mod specs;
 
+use std::sync::Arc;
+
 pub use specs::{Existence, SpecHistory};
 
 use self::quotations::as_displayed;
 use self::reachability::ReachabilityHistory;
 use crate::cluster::View;
-use crate::compat::events::{event_of, is_fault_or_note};
 use crate::kernel::{BitSet, SimTime};
-use crate::metrics::{
-    Label, Measurement, Metrics, ObjectIndex, Origins, ReachabilityChange, Repetitions, Totals,
-};
+use crate::metrics::{Label, Measurement, Metrics, ObjectIndex, Origins, ReachabilityChange, Repetitions, Totals};
 use crate::model::details::CommandDetails;
-use crate::model::{BackendEvent, CommandId, ExtendedRecord, Fact, FactId, FactRecord, ServiceId};
+use crate::model::{BackendEvent, CommandId, FactRecord, Fact, FactId, ServiceId, Setup};
 use crate::progress::{Clients, ServiceProgress};
 use crate::run::{Observer, Simulation};
 use crate::traffic::Tally;
@@ -51,7 +50,6 @@ pub struct Recorder {
     metrics: Metrics,
     keep: Keep,
     facts: Vec<FactRecord>,
-    extended_facts: Vec<ExtendedRecord>,
     /// The kept facts about backends, if those that follow from them are left out.
     backends: Option<BitSet>,
     repetitions: Repetitions,
@@ -87,6 +85,10 @@ pub struct Recording {
     pub tallies: Vec<Tally>,
     /// When the run ended.
     pub ended: SimTime,
+    /// The set-up of the run, with all that was added to it.
+    pub setup: Arc<Setup>,
+    /// The numbers of the facts that are details. They are few, and reports look for them often.
+    pub details: Vec<FactId>,
 }
 
 impl Recorder {
@@ -95,12 +97,11 @@ impl Recorder {
     pub fn new(simulation: &Simulation, keep: Keep) -> Self {
         let view = simulation.view();
         let objects = ObjectIndex::new(view.setup(), view.seed());
-        let clients = (keep != Keep::Nothing).then(|| Clients::new(view.input()));
+        let clients = (keep != Keep::Nothing).then(|| Clients::new(view.setup()));
         Recorder {
             metrics: Metrics::new(objects),
             keep,
             facts: Vec::new(),
-            extended_facts: Vec::new(),
             backends: None,
             repetitions: Repetitions::default(),
             specs: SpecHistory::default(),
@@ -120,7 +121,7 @@ impl Recorder {
 
     /// Follows waiting clients even if no facts are kept. Call this before the run.
     pub fn follow_clients(&mut self, simulation: &Simulation) {
-        self.clients.get_or_insert_with(|| Clients::new(simulation.view().input()));
+        self.clients.get_or_insert_with(|| Clients::new(simulation.view().setup()));
     }
 
     /// From now on, does not keep the facts that a node learned of a backend from another one. A large cluster has one
@@ -205,11 +206,12 @@ impl Recorder {
         objects.command_details = view.all_command_details().clone();
         objects.reachability = self.reachability.changes;
         objects.allocated_networks = self.networks.allocated;
-        objects.extended_facts = self.extended_facts;
         objects.repetitions = self.repetitions;
         objects.request_reasons = view.request_reasons().into();
-        objects.setup = Some(std::sync::Arc::clone(&view.input().released));
+        let details = self.facts.iter().filter(|record| record.fact.is_detail()).map(|record| record.id).collect();
         Recording {
+            setup: Arc::clone(view.shared_setup()),
+            details,
             facts: self.facts,
             specs: self.specs,
             progress,
@@ -229,11 +231,6 @@ impl Recording {
         Some(&self.facts[self.place(id)?])
     }
 
-    /// The extended facts in order. Empty if no facts were kept.
-    #[must_use]
-    pub fn extended_facts(&self) -> &[ExtendedRecord] {
-        &self.census.extended_facts
-    }
 
     /// The networks that have got their subnets, including those that were removed. Empty if no facts were kept.
     #[must_use]
@@ -241,11 +238,6 @@ impl Recording {
         &self.census.allocated_networks
     }
 
-    /// The part of a proxy in the failed requests of a fact, if it had one.
-    #[must_use]
-    pub fn proxy_failure(&self, failed: FactId) -> Option<&crate::model::ProxyFailure> {
-        self.census.proxy_failure(failed)
-    }
 
     /// The volumes at the end, and all that has happened to the data in them.
     #[must_use]
@@ -311,7 +303,16 @@ impl Observer for Recorder {
             return;
         }
         self.metrics.read_notices(record.time, view);
-        let fault = is_fault_or_note(&record.fact).then(|| view.faults().get(record.id)).flatten();
+        if record.fact.is_detail() {
+            // It changes no object, and no client sees it.
+            self.metrics.detail(record);
+            if self.keep != Keep::Nothing {
+                self.keep(record);
+            }
+            return;
+        }
+
+        let fault = record.fact.fault().and_then(|_| view.faults().get(record.id));
         if let Some(fault) = fault {
             self.metrics.add_fault(fault);
         }
@@ -348,15 +349,6 @@ impl Observer for Recorder {
         }
     }
 
-    fn extended_fact(&mut self, record: &ExtendedRecord, view: View<'_>) {
-        self.metrics.read_notices(record.time, view);
-        if let Some(event) = event_of(record) {
-            self.metrics.further_event(&event);
-        }
-        if self.keep != Keep::Nothing {
-            self.extended_facts.push(record.clone());
-        }
-    }
 
     fn instant_over(&mut self, time: SimTime, view: View<'_>) {
         if let Some(sampler) = &mut self.sampler {

@@ -8,26 +8,23 @@ mod stepping;
 use std::sync::Arc;
 
 pub use self::hosts::HostState;
+pub use crate::invariants::Violation;
 use crate::cluster::engine_api::engine_document;
 use crate::cluster::{EngineQuery, EngineRefusal, EngineView, SimulatedCluster, View};
-use crate::compat::events::event_of;
 use crate::inject;
 use crate::invariants::Checks;
-pub use crate::invariants::Violation;
 use crate::kernel::{Digest, Shared, SimDuration, SimTime, StateDigest};
-use crate::model::setup::{Setup, Stimulus, TimelineEntry, Traffic};
-use crate::model::{ExplainRequest, Explanation, ExtendedRecord, FactRecord, HostId, RunInput, TrafficId};
+use crate::model::setup::{Setup, Stimulus, TimelineEntry, Traffic, RequestUrl, ClientNetwork};
+use crate::model::{ExplainRequest, Explanation, FactRecord, HostId, Setup, TrafficId, CommandId};
 use crate::policy::{PolicyExplanation, SharedPolicy};
 use crate::protocol::{Effects, Event};
 use crate::volumes::Volumes;
+use crate::model::details::CommandDetails;
 
 /// Observes a run between events. A run has the same hash with and without observers.
 pub trait Observer {
     /// Called for each fact.
     fn fact(&mut self, record: &FactRecord, view: View<'_>);
-
-    /// Called for each extended fact, in the order of the ids that it shares with the others.
-    fn extended_fact(&mut self, _record: &ExtendedRecord, _view: View<'_>) {}
 
     /// Called at the end of each instant in which facts were recorded.
     fn instant_over(&mut self, time: SimTime, view: View<'_>);
@@ -87,12 +84,12 @@ impl Simulation {
     /// set-up's strategy.
     #[must_use]
     pub fn with_policy(setup: Arc<Setup>, seed: u64, policy: Option<SharedPolicy>) -> Self {
-        let (setup, mut effects) = (Arc::new(RunInput::from(setup)), Effects::new());
+        let mut effects = Effects::new();
         effects.policy = policy;
         effects.explanations.notices = crate::model::notice::Notices::kept();
         effects.infrastructure = crate::protocol::Infrastructure::of(&setup);
         let mut cluster = SimulatedCluster::new(Arc::clone(&setup), seed, &mut effects);
-        for (place, (at, _)) in setup.timeline.iter().enumerate() {
+        for (place, TimelineEntry { at, .. }) in setup.timeline.iter().enumerate() {
             let place = u32::try_from(place).expect("a timeline has fewer than four billion entries");
             cluster.awaited.insert((*at, place));
             effects.queue.push(*at, Event::Stimulus(place));
@@ -347,14 +344,30 @@ impl Simulation {
         self.cluster.awaited.first().map(|(at, _)| *at)
     }
 
-    pub(crate) fn input_mut(&mut self) -> &mut RunInput {
-        Arc::make_mut(&mut self.cluster.setup)
-    }
 
     /// Adds a source of requests, which begins with its entry in the timeline.
     pub fn add_traffic(&mut self, traffic: Traffic) -> TrafficId {
         self.cluster.traffic.before_change(self.effects.now());
         self.cluster.add_traffic(traffic)
+    }
+
+    /// Says what the requests of a source ask a proxy for, and from which network they come. Call this before the source
+    /// with this name is added.
+    pub fn describe_traffic(&mut self, name: &str, url: Option<RequestUrl>, network: Option<ClientNetwork>) {
+        if url.is_none() && network.is_none() {
+            return;
+        }
+
+        let setup = Arc::make_mut(&mut self.cluster.setup);
+        setup.urls.extend(url.map(|url| (name.to_owned(), url)));
+        setup.client_networks.extend(network.map(|network| (name.to_owned(), network)));
+        self.cluster.traffic.use_setup(&self.cluster.setup);
+    }
+
+    /// How a [probe](crate::model::setup::ClientCommand::is_probe) has ended. None until then.
+    #[must_use]
+    pub fn probe_result(&self, command: CommandId) -> Option<&CommandDetails> {
+        self.view().all_command_details().stored(command)
     }
 
     /// Handles traffic up to `due`, advances the clock to it and counts the event there.
@@ -398,9 +411,6 @@ impl Simulation {
     }
 
     fn show(&mut self, observer: &mut dyn Observer) {
-        if !self.effects.history.fresh_extended.is_empty() {
-            return self.show_with_extended(observer);
-        }
         if !self.effects.history.trace().has_fresh() {
             return;
         }
@@ -413,32 +423,11 @@ impl Simulation {
         self.facts = facts;
     }
 
-    /// Shows both kinds of facts in the order of their ids.
-    #[cold]
-    fn show_with_extended(&mut self, observer: &mut dyn Observer) {
-        self.eventful = true;
-        let mut facts = Vec::new();
-        self.effects.history.trace_mut().swap_fresh(&mut facts);
-        let mut facts = facts.iter().peekable();
-        for extended in std::mem::take(&mut self.effects.history.fresh_extended) {
-            while let Some(record) = facts.next_if(|record| record.id < extended.id) {
-                self.show_fact(record, observer);
-            }
-            if let Some((checks, event)) = self.checks.as_mut().zip(event_of(&extended)) {
-                checks.after_fact(&event, self.events);
-            }
-            if let Some(fast_forward) = &mut self.cluster.fast_forward {
-                fast_forward.observe_extended(&extended);
-            }
-            observer.extended_fact(&extended, self.view());
-        }
-        facts.for_each(|record| self.show_fact(record, observer));
-    }
 
     #[inline(always)]
     fn show_fact(&mut self, record: &FactRecord, observer: &mut dyn Observer) {
         if let Some(checks) = &mut self.checks {
-            checks.after_fact(&self.cluster.faults.event(record), self.events);
+            checks.after_fact(record, self.events);
         }
         if let Some(fast_forward) = &mut self.cluster.fast_forward {
             fast_forward.observe(record);

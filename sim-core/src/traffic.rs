@@ -49,33 +49,27 @@ mod tests;
 use std::sync::Arc;
 
 use self::bulk::Bulk;
-pub use self::call_trees::CALLS_MAX;
-pub(crate) use self::cluster_view::{ClusterView, failure_of};
 use self::departures::Departure;
 use self::diagnosis::Answers;
-pub use self::flows::{Flow, Flows};
 use self::frozen_hosts::FrozenHost;
 use self::icmp::IcmpLimiter;
 use self::losses::Losses;
 use self::meter::Meter;
-pub(crate) use self::meter::TrafficSteps;
-pub use self::meter::{LatencyHistogram, RECENT_MAX, RequestStats, ServiceLoad};
 use self::reasons::{ReasonId, RequestReasons};
 use self::request::{FailedAttempt, Kind, List, Phase, RequestId, Requests};
 use self::server::{AnnouncedState, End, Server, Servers};
 use self::source::RequestSource;
-pub use self::tally::{Counts, LATE_AFTER, Tally};
-use crate::kernel::{
-    EventQueue, Shared, SimDuration, SimTime, SortedMap, SortedSet, StateDigest, Stream, Streams,
-};
-use crate::model::RunInput;
+use crate::kernel::{EventQueue, Shared, SimDuration, SimTime, SortedMap, SortedSet, StateDigest, Stream, Streams};
+use crate::model::{Setup, BackendChange, BackendEvent, FactId, Failure, HostId, ObjectId, PortConfig, ProxyFailure, RequestsFailed, ServiceId, TaskId, TrafficId, TransportProtocol};
 use crate::model::setup::{Load, ProxySetup, Traffic as Plan};
-use crate::model::{
-    BackendChange, BackendEvent, FactId, Failure, HostId, ObjectId, PortConfig, ProxyFailure, RequestsFailed,
-    ServiceId, TaskId, TrafficId, TransportProtocol,
-};
 use crate::protocol::{NetworkOrder, Program};
 use crate::proxy::RunningProxy;
+pub use self::call_trees::CALLS_MAX;
+pub use self::flows::{Flow, Flows};
+pub use self::meter::{LatencyHistogram, RECENT_MAX, RequestStats, ServiceLoad};
+pub use self::tally::{Counts, LATE_AFTER, Tally};
+pub(crate) use self::cluster_view::{ClusterView, failure_of};
+pub(crate) use self::meter::TrafficSteps;
 
 /// How long a node marks the packets of a port for a new load balancer that has no backend yet (spec networking 7.1).
 const PORT_HANDOVER: SimDuration = SimDuration::from_millis(30);
@@ -117,7 +111,7 @@ enum Step {
 #[derive(Clone, Debug, StateDigest)]
 pub(crate) struct TrafficEngine {
     #[digest(skip = "constant during a run")]
-    setup: Arc<RunInput>,
+    setup: Arc<Setup>,
     #[digest(items)]
     sources: Vec<RequestSource>,
     /// True if sources may be added during the run, or proxies may run without any.
@@ -162,12 +156,12 @@ pub(crate) struct TrafficEngine {
 
 impl TrafficEngine {
     /// Creates the engine with all planned sources, none of which has begun.
-    pub(crate) fn new(setup: &Arc<RunInput>, streams: &mut Streams) -> Self {
+    pub(crate) fn new(setup: &Arc<Setup>, streams: &mut Streams) -> Self {
         let source =
             |plan| RequestSource::new(plan, setup, streams.stream(&RequestSource::stream_name(plan)));
         TrafficEngine {
             sources: setup.traffic.iter().map(source).collect(),
-            is_open: setup.expects_traffic || setup.proxies().any(ProxySetup::forwards),
+            is_open: setup.expects_traffic || setup.proxies.values().any(ProxySetup::forwards),
             setup: Arc::clone(setup),
             requests: Requests::default(),
             servers: Shared::default(),
@@ -205,7 +199,7 @@ impl TrafficEngine {
     }
 
     /// Takes over a set-up that describes further sources.
-    pub(crate) fn use_setup(&mut self, setup: &Arc<RunInput>) {
+    pub(crate) fn use_setup(&mut self, setup: &Arc<Setup>) {
         self.setup = Arc::clone(setup);
     }
 
@@ -434,7 +428,7 @@ impl TrafficEngine {
             service_number: self.servers.service_number(&program.service),
             host,
             behaviour: Arc::new(profile.server.clone()),
-            error_rate: self.setup.program(&program.image).error_rate.on_host(host),
+            error_rate: self.setup.error_rate_of(&program.image).on_host(host),
             started: now,
             started_by: because,
             listens_from: now + profile.server.listens_after,

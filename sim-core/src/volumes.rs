@@ -9,15 +9,14 @@ mod storage;
 mod uses;
 
 pub(crate) use self::objects::VolumeError;
-pub use self::replicas::ReplicaData;
 pub(crate) use self::storage::is_shared_folder;
+pub use self::replicas::ReplicaData;
 pub use self::uses::cannot_hold_data;
 
 use self::containers::ContainerMounts;
 use self::replicas::{Content, Replica, ReplicaKey, Start};
 use crate::kernel::{Digest, SimTime, SortedMap, StateDigest};
-use crate::model::RunInput;
-use crate::model::{DataCertainty, DataCopy, DataEvent, DataFact, HostId, TaskId, Volume};
+use crate::model::{Setup, DataCertainty, DataCopy, DataEvent, DataFact, HostId, TaskId, Volume};
 
 /// The volumes of all hosts, and what has happened to the data in them.
 #[derive(Clone, Debug, Default)]
@@ -69,7 +68,7 @@ pub(crate) enum VolumeChange {
 /// The engine that acts, and the time.
 #[derive(Clone, Copy)]
 pub(crate) struct VolumeSite<'a> {
-    pub(crate) setup: &'a RunInput,
+    pub(crate) setup: &'a Setup,
     pub(crate) host: HostId,
     pub(crate) seed: u64,
     pub(crate) now: SimTime,

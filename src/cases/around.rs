@@ -102,7 +102,7 @@ impl CasesAround {
         let (file, harness) = (self.file.clone(), harness.clone());
         let parse = move |text: &str| {
             let mut scenario = file.parse(text)?;
-            harness.bind(&mut scenario.setup).expect("each case has the controllers of its scenario");
+            harness.bind(&mut scenario).expect("each case has the controllers of its scenario");
             Ok(scenario)
         };
         Base::new(&text, Arc::new(parse), self.file.is_stack, self.properties, self.bounds.clone())

@@ -4,7 +4,6 @@ use scenarios::Scenario;
 use advice::setbacks::{RepairResult, RepairTrial};
 use advice::remedies::Runner;
 use advice::{self, Trial};
-use scenarios::controllers::has_controllers;
 use scenarios::runner::RunOutcome;
 
 use crate::{parallel, progress};
@@ -34,7 +33,7 @@ impl Runner for OnAllCpus {
 
 /// Adds the runs that check the causes of failed requests, outages and lost data. A scenario with controllers gets none.
 pub(crate) fn check_causes(scenario: &Scenario, outcome: &mut RunOutcome) {
-    if has_controllers(&scenario.setup) {
+    if !scenario.controllers.is_empty() {
         return;
     }
     advice::causes::check_causes(scenario, outcome, |forks, finish| {

@@ -27,7 +27,6 @@ pub(crate) mod sweep;
 pub(crate) mod test;
 pub(crate) mod why;
 
-use scenarios::controllers::has_controllers;
 use scenarios::kubernetes::End;
 use scenarios::reporting::{describe, expectations};
 use scenarios::{Scenario, ScenarioOptions, limits};
@@ -46,7 +45,7 @@ fn simulate<R>(scenario: &Scenario, label: &str, run: impl FnOnce() -> R) -> Res
 /// Rejects a run that is too long for `--check`, which keeps a state hash for every virtual second.
 fn check_duration(scenario: &Scenario) -> Result<(), CliError> {
     const NANOS_PER_DAY: u64 = 86_400_000_000_000;
-    if scenario.setup.extensions().fast_forward.is_none() {
+    if scenario.setup.fast_forward.is_none() {
         limits::CHECKED_DAYS.check(scenario.setup.until.as_nanos().div_ceil(NANOS_PER_DAY))?;
     }
     Ok(())
@@ -100,7 +99,7 @@ fn load(
     let source = source.with_programs(&programs);
     let scenario = source.parse(&options)?;
     programs.check_used([&scenario])?;
-    if also.has_kubernetes() && has_controllers(&scenario.setup) {
+    if also.has_kubernetes() && !scenario.controllers.is_empty() {
         let problem =
             "a scenario with controllers cannot be compared with Kubernetes, whose model has no Docker API";
         return Err(CliError::refused(problem, "leave out `--also`"));

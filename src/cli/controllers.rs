@@ -13,7 +13,7 @@ use reports::analysis::controllers::{ControllerDefect, TickEnd};
 use reports::analysis::verdict_notes::VerdictNotes;
 use reports::wording::time::time_as_written;
 use scenarios::controllers::DeclaredController;
-use scenarios::cluster::processes::seam::{SharedProgram, bind_programs};
+use scenarios::cluster::processes::seam::SharedProgram;
 use scenarios::runner::RunOutcome;
 use scenarios::{Problem, Scenario, ScenarioError, ScenarioErrors, suggest};
 
@@ -42,7 +42,7 @@ impl Programs {
 
     /// Gives each controller of a scenario its program. It is an error if one has none.
     pub(crate) fn bind(&self, scenario: &mut Scenario) -> Result<(), ScenarioErrors> {
-        let declared = DeclaredController::all(&scenario.setup);
+        let declared = scenario.controllers.as_slice();
         if declared.is_empty() {
             return Ok(());
         }
@@ -54,7 +54,7 @@ impl Programs {
                 format!("add `--controller {name}='COMMAND'`, which `run`, `test`, `why` and `storm` take");
             return Err(ScenarioError { at: at.clone(), problem, help }.into());
         }
-        bind_programs(&mut scenario.setup, self.0.clone());
+        scenario.programs.clone_from(&self.0);
         Ok(())
     }
 
@@ -63,7 +63,7 @@ impl Programs {
         &self,
         scenarios: impl IntoIterator<Item = &'a Scenario>,
     ) -> Result<(), CliError> {
-        let declared = scenarios.into_iter().flat_map(|scenario| DeclaredController::all(&scenario.setup));
+        let declared = scenarios.into_iter().flat_map(|scenario| scenario.controllers.as_slice());
         let known: Vec<&str> = declared.map(|controller| controller.name.as_str()).collect();
         let Some((name, _)) = self.0.iter().find(|(name, _)| !known.contains(&name.as_str())) else {
             return Ok(());
@@ -100,13 +100,13 @@ impl From<&ControllerDefect> for CliError {
 
 /// Fails if a controller could not be tested in a run.
 pub(crate) fn check(outcome: &RunOutcome) -> Result<(), CliError> {
-    VerdictNotes::of(&outcome.recording).controller_defect().map_or(Ok(()), |defect| Err(defect.into()))
+    outcome.notes.controller_defect().map_or(Ok(()), |defect| Err(defect.into()))
 }
 
 /// Shows what each controller has printed last in its first tick that failed. That is no part of the answer, because it can differ
 /// between equal runs.
 pub(crate) fn remark_on_failed_ticks(outcome: &RunOutcome) {
-    for log in &VerdictNotes::of(&outcome.recording).controllers {
+    for log in &outcome.notes.controllers {
         for tick in &log.ticks {
             if let TickEnd::Exited { code: 1.., last_line } = &tick.end
                 && !last_line.is_empty()

@@ -78,7 +78,7 @@ pub(crate) fn allow(text: &str) {
 pub(crate) fn allow_output_of(outcome: &RunOutcome) {
     if !known().is_empty() {
         outcome.recording.facts.iter().for_each(allow_answer);
-        let session = outcome.simulation.view().setup().extensions().shell.as_ref();
+        let session = outcome.simulation.view().setup().shell.as_ref();
         allow_printed(session.map_or(&[], |session| &session.exchanges));
     }
 }

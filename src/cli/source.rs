@@ -120,9 +120,9 @@ impl ScenarioSource {
         if self.is_stack || self.year.is_some() {
             let label = generated_label(&self.label);
             scenario.expectations.iter_mut().for_each(|expectation| expectation.at.file.clone_from(&label));
-            mark_generated(&mut scenario.setup, label, &self.stack_files);
+            mark_generated(&mut scenario, label, &self.stack_files);
         } else if self.is_imported {
-            mark_generated(&mut scenario.setup, self.label.clone(), &[]);
+            mark_generated(&mut scenario, self.label.clone(), &[]);
         }
         self.programs.bind(&mut scenario)?;
         secrets::learn_scenario(&scenario);

@@ -28,18 +28,18 @@ use std::sync::Arc;
 use kubernetes::Outcome;
 use reports::progress;
 use sim_core::Recording;
-use sim_core::model::{RunInput, HostId, ObjectId, Setup};
+use sim_core::model::{Setup, HostId, ObjectId};
 use sim_core::kernel::SimTime;
 pub use kubernetes::setup::{Amount, Budget};
 
 pub use self::horizon::End;
 pub use self::metrics::{Measure, Metric, Value};
 pub use self::settings::Settings;
+pub use self::why::{Explanation, UnknownSubject};
 use self::sides::Side;
 use self::translation::Translation;
 use self::trials::Trial;
 use self::unmodelled::GapFinder;
-pub use self::why::{Explanation, UnknownSubject};
 use self::words::System;
 
 /// Both runs, and what can be said about them.
@@ -73,11 +73,11 @@ fn run_kubernetes(setup: &kubernetes::Setup, seed: u64, until: SimTime) -> Outco
 
 impl Comparison {
     /// Runs under Kubernetes what a recording of this set-up has, with the same seed and up to the same time. The facts of
-    /// the recording must have been kept. The [`Settings`] are those in the user data of the set-up.
+    /// the recording must have been kept. The [`Settings`] are those of the set-up.
     #[must_use]
     pub fn new(setup: &Setup, recording: &Recording, end: End) -> Self {
         let seed = recording.census.names().seed();
-        let input = &RunInput::from(Arc::new(setup.clone()));
+        let input = &Setup::from(Arc::new(setup.clone()));
         let mut translation = Translation::new(input, recording);
         let run = |translation: &Translation| {
             let outcome = run_kubernetes(&translation.setup, seed, recording.ended);

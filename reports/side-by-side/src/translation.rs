@@ -19,17 +19,16 @@ use std::sync::Arc;
 use kubernetes::setup::{Action, NodeSpec};
 use reports::{Tone, on_one_line, phrases};
 use sim_core::Recording;
-use sim_core::record::events::Faults;
-use sim_core::model::{RunInput, Availability, CommandId, Fact, HostId, NodeId, NodeRole, Setup};
+use sim_core::model::{Setup, Availability, CommandId, Fact, HostId, NodeId, NodeRole};
 use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::{Start, Stimulus};
 
 pub(crate) use self::gaps::Gaps;
 pub(crate) use self::notes::Notes;
 pub(crate) use self::open_choices::EXTENSION_MAX;
+pub(crate) use self::workload::{may_give_up, ports};
 use self::open_choices::OpenChoices;
 use self::workload::Service;
-pub(crate) use self::workload::{may_give_up, ports};
 use crate::Settings;
 use crate::words::{Line, Weight};
 
@@ -73,7 +72,7 @@ pub(crate) struct Translation {
 
 /// Replays the inputs of a recording, and appends their counterparts to `output`.
 struct Translator<'a> {
-    swarm: &'a RunInput,
+    swarm: &'a Setup,
     recording: &'a Recording,
     settings: Settings,
     /// The time and the reason of the steps that are added.
@@ -109,11 +108,11 @@ struct Translator<'a> {
 }
 
 impl Translation {
-    pub(crate) fn new(swarm: &RunInput, recording: &Recording) -> Self {
+    pub(crate) fn new(swarm: &Setup, recording: &Recording) -> Self {
         OpenChoices::choose(recording, |choices| Translation::with(swarm, recording, choices))
     }
 
-    fn with(swarm: &RunInput, recording: &Recording, choices: OpenChoices) -> Self {
+    fn with(swarm: &Setup, recording: &Recording, choices: OpenChoices) -> Self {
         let mut translator = Translator {
             swarm,
             recording,
@@ -177,7 +176,7 @@ impl Translator<'_> {
             self.now = record.time;
             if let Fact::Command { command, host, line } = &record.fact {
                 self.command(*command, *host, line);
-            } else if let Some(fault) = self.recording.census.fault(record) {
+            } else if let Some(fault) = self.recording.record.fact.fault() {
                 self.fault(fault);
             } else if let Fact::NodeCreated { node, host } = record.fact {
                 self.join(node, host);

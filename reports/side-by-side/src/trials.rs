@@ -128,7 +128,7 @@ impl Comparison {
         let mut settings = Settings::default();
         set(&mut settings);
         let change = format!("With `kubernetes: {{ {} }}`", settings.keys().concat());
-        self.try_change(change, remark, |workload| settings.apply(workload))
+        self.try_change(change, remark, |workload| crate::settings::apply_settings(settings, workload))
     }
 
     /// Tries the run without any host coming back, if one came back before pods were evicted. It shows how long

@@ -6,8 +6,7 @@ use kubernetes::Outcome;
 use kubernetes::fact::{ContainerEvent, Deletion, PodEvent};
 use kubernetes::setup::{Action, Command};
 use sim_core::Recording;
-use sim_core::model::{Event, RunInput, DataCertainty, DataEvent, Fact, NeedFact, OomScope, ServiceMode, ServiceSpec, TaskId, TaskState};
-use sim_core::record::events::Events;
+use sim_core::model::{Fact, Setup, DataCertainty, DataEvent, NeedFact, OomScope, ServiceMode, ServiceSpec, TaskId, TaskState};
 use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::{Origin, SecondWriter};
 
@@ -24,7 +23,7 @@ const NO_DEPENDENCIES: &str = "and the model of Kubernetes has no dependencies";
 
 /// Searches both runs for services and sources of requests whose figures must be withheld.
 pub(crate) struct GapFinder<'a> {
-    pub(crate) input: &'a RunInput,
+    pub(crate) input: &'a Setup,
     pub(crate) recording: &'a Recording,
     pub(crate) translation: &'a Translation,
     pub(crate) outcome: &'a Outcome,
@@ -130,8 +129,8 @@ impl<'a> GapFinder<'a> {
     /// Withholds services whose task was killed because its host ran out of memory. The model only knows containers
     /// that reach their own limit.
     fn check_oom_kills(&self, gaps: &mut Gaps) {
-        for record in self.recording.further_events() {
-            if let Event::OutOfMemory(kill) = record.fact
+        for record in self.recording.details() {
+            if let Fact::OutOfMemory(kill) = &record.fact
                 && kill.scope == OomScope::Host
             {
                 self.withhold(
@@ -164,7 +163,7 @@ impl<'a> GapFinder<'a> {
 
     /// The most bytes that a container can use by the end of the run.
     fn most_memory(&self, spec: &ServiceSpec) -> u64 {
-        let memory = self.input.program(&spec.task.container.image).memory;
+        let memory = self.input.memory_of(&spec.task.container.image);
         let grown =
             memory.growth_per_hour.saturating_mul(self.recording.ended.since(SimTime::ZERO).as_secs())
                 / 3_600;
@@ -280,8 +279,8 @@ impl<'a> GapFinder<'a> {
 
     /// Withholds services that need another service which was down under Swarm, or may be down under Kubernetes.
     fn check_dependencies(&self, gaps: &mut Gaps) {
-        for record in self.recording.further_events() {
-            if let Event::Need(NeedFact::Missing(missing)) = record.fact {
+        for record in self.recording.details() {
+            if let Fact::Need(NeedFact::Missing(missing)) = &record.fact {
                 self.withhold(
                     gaps,
                     missing.task,
@@ -300,7 +299,7 @@ impl<'a> GapFinder<'a> {
         }
         for name in services.keys() {
             let mut needs = self.specs(name).flat_map(|spec| {
-                let needs = &self.input.program(&spec.task.container.image).needs;
+                let needs = &self.input.needs_of(&spec.task.container.image);
                 needs.start.iter().map(|at_start| &at_start.need).chain(&needs.health)
             });
             if needs.any(|need| self.may_resolve_to(&need.name, name, &down)) {

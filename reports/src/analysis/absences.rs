@@ -2,8 +2,7 @@
 use sim_core::Recording;
 use sim_core::node::StartFailure;
 use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{FaultKind, DockerCommand, Fact, FactId, HostId, NodeRole, SessionEvent};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, DockerCommand, Fact, FactId, HostId, NodeRole, SessionEvent};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::command::SwarmCommand;
 
@@ -43,7 +42,7 @@ impl HostAbsence {
     pub fn is_for_good(&self, recording: &Recording) -> bool {
         let fault = recording.census.faults().get(self.fact);
         self.reason == AbsenceReason::Left
-            || fault.is_some_and(|fault| matches!(*fault.kind, FaultKind::LoseDisk { .. }))
+            || fault.is_some_and(|fault| matches!(*fault.kind, Fault::LoseDisk { .. }))
     }
 }
 
@@ -79,7 +78,7 @@ pub(crate) fn absences(hosts: &[HostId], time: SimTime, recording: &Recording) -
                 found.insert(*host, HostAbsence { host: *host, reason, fact: record.id, since: record.time });
             }
         };
-        match (&record.fact, objects.fault(record)) {
+        match (&record.fact, record.fact.fault()) {
             (Fact::Session { host, event: SessionEvent::Registered }, _) => settle(host, None),
             (Fact::NodeFailed { host, error }, _) if !restarted.contains(host) => {
                 settle(host, Some(AbsenceReason::Failed(StartFailure::of(error))));
@@ -94,10 +93,10 @@ pub(crate) fn absences(hosts: &[HostId], time: SimTime, recording: &Recording) -
                     settle(host, Some(AbsenceReason::Left));
                 }
             }
-            (_, Some(FaultKind::LoseDisk { hosts })) => {
+            (_, Some(Fault::LoseDisk { hosts })) => {
                 hosts.iter().for_each(|host| settle(host, Some(AbsenceReason::LostDisk)));
             }
-            (_, Some(FaultKind::Readdress { host, .. })) => settle(host, Some(AbsenceReason::NewAddress)),
+            (_, Some(Fault::Readdress { host, .. })) => settle(host, Some(AbsenceReason::NewAddress)),
             _ => {}
         }
     }
@@ -115,7 +114,7 @@ fn left_behind(worker: HostId, time: SimTime, recording: &Recording) -> Option<H
     let last_move = |manager: &HostId| {
         let earlier = faults.iter().take_while(|fault| fault.time <= time);
         earlier
-            .filter(|fault| matches!(*fault.kind, FaultKind::Readdress { host, .. } if host == *manager))
+            .filter(|fault| matches!(*fault.kind, Fault::Readdress { host, .. } if host == *manager))
             .last()
     };
     let managers = listed_managers(recording);

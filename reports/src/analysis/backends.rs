@@ -1,8 +1,7 @@
 //! How long nodes kept sending connections to backends at which requests failed.
 
 use sim_core::Recording;
-use sim_core::model::{FaultKind, BackendEvent, Fact, FactRecord, Failure, HostId, RequestsFailed, TaskId, TrafficId};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, BackendEvent, Fact, FactRecord, Failure, HostId, RequestsFailed, TaskId, TrafficId};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 
 /// A backend in the load balancer of one node.
@@ -105,8 +104,8 @@ fn dropped_backends<T>(
     recording: &Recording,
 ) -> Vec<NodeBackend> {
     // A host has no backends after it has lost power, or when a new engine starts.
-    if let Some(FaultKind::Crash { hosts } | FaultKind::LoseDisk { hosts } | FaultKind::Restart { hosts }) =
-        recording.census.fault(record)
+    if let Some(Fault::Crash { hosts } | Fault::LoseDisk { hosts } | Fault::Restart { hosts }) =
+        recording.record.fact.fault()
     {
         return failures.keys().copied().filter(|(host, _)| hosts.contains(host)).collect();
     }

@@ -28,7 +28,6 @@ mod target;
 mod tasks;
 
 use sim_core::Recording;
-use sim_core::record::events::{Events, Faults};
 use sim_core::kernel::SortedMap;
 use sim_core::model::{FactId, FactRecord, HostId, ServiceId, TaskState};
 
@@ -129,7 +128,10 @@ impl Blames {
         let has_losses = recording.tallies.iter().any(|tally| tally.total().failed() > 0);
         let has_rejections = || recording.census.tasks().any(|(_, task)| task.state == TaskState::Rejected);
         let is_needed = has_losses || !recording.census.faults().all().is_empty() && has_rejections();
-        let Some(setup) = recording.setup().filter(|_| is_needed) else { return Blames::default() };
+        if !is_needed {
+ return Blames::default();
+ }
+ let setup = &*recording.setup;
         let tasks = Tasks::of(recording, setup);
         let faults = FaultIndex::of(recording);
         let blamed = |(record, blame): (&FactRecord, Blame)| {

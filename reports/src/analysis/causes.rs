@@ -89,7 +89,9 @@ impl<'a> Causes<'a> {
         let blames = Blames::of(recording);
         let mut links = Vec::with_capacity(recording.facts.len());
         for record in &recording.facts {
-            let (trigger, follows_chain) = if let Some(fault) = rules::underlying_fault(record, recording) {
+            let (trigger, follows_chain) = if record.fact.is_detail() {
+                (None, false)
+            } else if let Some(fault) = rules::underlying_fault(record, recording) {
                 (Some(fault), false)
             } else if let Some(blame) = blames.apart_from_chain(record.id) {
                 (blame.entry.filter(|entry| *entry < record.id && blame.flaw != Some(Flaw::Unproven)), false)
@@ -113,10 +115,6 @@ impl<'a> Causes<'a> {
     }
 }
 
-/// True if a fact that is the cause of another one is a fault. The note of an author causes nothing.
-pub(crate) fn is_fault_cause(cause: &Fact) -> bool {
-    sim_core::compat::events::is_fault_or_note(cause)
-}
 
 /// True if a container has exited, or was lost with its host.
 pub(crate) fn ends_container(fact: &Fact) -> bool {

@@ -3,8 +3,7 @@
 
 use shell::{Call, outline, outline_of_check, script_at};
 use sim_core::Recording;
-use sim_core::model::{Event, Fact, NeedFact, NeedReaction, NetworkId, ServiceId, ServiceSpec};
-use sim_core::record::events::Events;
+use sim_core::model::{Fact, NeedFact, NeedReaction, NetworkId, ServiceId, ServiceSpec};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 
 use crate::analysis::cycles::cycles;
@@ -45,8 +44,8 @@ pub(crate) fn cycles_of_checks(recording: &Recording) -> Vec<(SimTime, Vec<Servi
 
 /// The services whose checks have needs in this run.
 fn simulated(recording: &Recording) -> SortedSet<ServiceId> {
-    let of_checks = recording.further_events().filter_map(|record| {
-        let Event::Need(event) = record.fact else { return None };
+    let of_checks = recording.details().filter_map(|record| {
+        let Fact::Need(event) = &record.fact else { return None };
         let is_of_check = matches!(event, NeedFact::MetInCheck { .. })
             || matches!(event, NeedFact::Missing(missing) if missing.reaction == NeedReaction::FailsCheck);
         recording.census.task(event.task()).filter(|_| is_of_check)?.service

@@ -1,8 +1,7 @@
 //! Services that cannot start because each needs the next one first.
 
 use sim_core::Recording;
-use sim_core::model::{Event, EventRecord, Absence, Fact, FactId, MissingNeed, NeedFact, NeedReaction, ServiceId, TaskId, TaskState};
-use sim_core::record::events::Events;
+use sim_core::model::{Fact, FactRecord, Absence, FactId, MissingNeed, NeedFact, NeedReaction, ServiceId, TaskId, TaskState};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 
 use crate::analysis::cycles::cycles;
@@ -33,8 +32,8 @@ pub(crate) struct Deadlocks<'a> {
 impl<'a> Deadlocks<'a> {
     pub(crate) fn of(recording: &'a Recording) -> Self {
         let mut deadlocks = Deadlocks::default();
-        if recording.further_events().any(|record| matches!(record.fact, Event::Need(_))) {
-            recording.events().for_each(|record| deadlocks.follow(&record, recording));
+        if recording.details().any(|record| matches!(record.fact, Fact::Need(_))) {
+            recording.facts.iter().for_each(|record| deadlocks.follow(record, recording));
         }
         deadlocks
     }
@@ -54,11 +53,11 @@ impl<'a> Deadlocks<'a> {
         })
     }
 
-    fn follow(&mut self, record: &EventRecord<'a>, recording: &Recording) {
-        if let Event::Need(event) = record.fact {
+    fn follow(&mut self, record: &'a FactRecord, recording: &Recording) {
+        if let Fact::Need(event) = &record.fact {
             return self.follow_need(record, event, recording);
         }
-        let Event::Core(fact) = record.fact else { return };
+        let fact = &record.fact;
         if let Fact::ServiceCreated { .. } | Fact::ServiceUpdated { .. } = *fact {
             self.last_change = Some(record.id);
         } else if let Fact::ServiceRemoved { service } = *fact {
@@ -73,7 +72,7 @@ impl<'a> Deadlocks<'a> {
     }
 
     /// Notes a need that is met or missed, and records a deadlock if a new miss closes a cycle.
-    fn follow_need(&mut self, record: &EventRecord<'_>, event: &'a NeedFact, recording: &Recording) {
+    fn follow_need(&mut self, record: &FactRecord, event: &'a NeedFact, recording: &Recording) {
         let Some(service) = recording.census.task(event.task()).and_then(|task| task.service) else { return };
         let NeedFact::Missing(missing) = event else {
             self.lacking.remove(&event.task());

@@ -5,7 +5,7 @@ use sim_core::model::{
     ContainerEvent, Fact, FactId, FactRecord, NodeState, ServiceId, Subject, TaskId, UpdateState,
 };
 
-use crate::analysis::causes::{Causes, is_fault_cause};
+use crate::analysis::causes::Causes;
 use crate::analysis::fact_kinds::{Aspect, kind_of};
 use crate::analysis::no_effect::Unaffected;
 use crate::analysis::task_ends::is_failure;

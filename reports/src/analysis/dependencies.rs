@@ -1,6 +1,5 @@
 //! What the answers of a service depend on: routes through proxies, calls and ports.
-use sim_core::model::{Event, HostId, ProxyFact, ServiceId, Subject};
-use sim_core::record::events::Events;
+use sim_core::model::{Fact, HostId, ProxyFact, ServiceId, Subject};
 use sim_core::model::setup::{Origin, Traffic};
 
 use crate::Run;
@@ -10,10 +9,10 @@ use crate::analysis::losses::answered;
 /// True if the answers of a service depend on a route through a proxy or on calls, and no recent requests have been answered.
 pub(crate) fn is_untested(subject: Subject, run: &Run<'_>) -> bool {
     let Subject::Service(service) = subject else { return false };
-    let is_routed = run.recording.further_events().any(|record| {
-        let Event::Proxy(
+    let is_routed = run.recording.details().any(|record| {
+        let Fact::Proxy(
             ProxyFact::Lists { service: routed, .. } | ProxyFact::Notices { service: Some(routed), .. },
-        ) = record.fact
+        ) = &record.fact
         else {
             return false;
         };

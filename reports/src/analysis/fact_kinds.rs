@@ -1,5 +1,4 @@
 //! The kinds of facts, and how much each one matters.
-use sim_core::record::events::Faults;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::node::{CallFailure, NodeMessage};
 use sim_core::model::task::NonZeroExit;
@@ -164,6 +163,9 @@ kinds! {
     BackendsAdded => Step,
     BackendsDisabled => Step,
     BackendsRemoved => Step,
+
+    // Details, which remarks tell.
+    Other => Step,
 }
 
 impl FactKind {
@@ -201,11 +203,16 @@ pub(crate) fn kind_of(record: &FactRecord, objects: &ObjectIndex) -> FactKind {
         Fact::Command { .. } => FactKind::Command,
         Fact::Answer { .. } => FactKind::Answer,
         Fact::WithoutEffect(_) => FactKind::WithoutEffect,
-        Fact::Fault { .. } | Fact::Note { .. } => match objects.fault(record) {
-            Some(fault) if fault.is_repair() => FactKind::Repair,
-            Some(_) => FactKind::Fault,
-            None => FactKind::Note,
-        },
+        Fact::Fault { fault } if fault.is_repair() => FactKind::Repair,
+        Fact::Fault { .. } => FactKind::Fault,
+        Fact::Note { .. } => FactKind::Note,
+        Fact::Infrastructure(_)
+        | Fact::Proxy(_)
+        | Fact::OutOfMemory(_)
+        | Fact::MemoryInUse(_)
+        | Fact::Need(_)
+        | Fact::Data(_)
+        | Fact::Standalone(_) => FactKind::Other,
         Fact::RaftRole { role: RaftRole::Leader, .. } => FactKind::Elected,
         Fact::RaftRole { role: RaftRole::Candidate, .. } => FactKind::AsksForVotes,
         Fact::RaftRole { role: RaftRole::Follower, leader: Some(_), .. } => FactKind::StepsDown,

@@ -2,8 +2,7 @@
 //! name. Traces, JSON and CSV list each fault by itself.
 
 use sim_core::Recording;
-use sim_core::model::{AppliedFault, FaultKind, FactId, HostId, Place, SwarmPort};
-use sim_core::record::events::Faults;
+use sim_core::model::{AppliedFault, Fault, FactId, HostId, Place, SwarmPort};
 use sim_core::kernel::{SortIndirect, SimTime, SortedMap, SortedSet};
 
 /// Faults at one instant that differ only in their targets.
@@ -35,7 +34,7 @@ impl FaultGroup {
     pub(crate) fn healed(&self, recording: &Recording) -> Option<Healed> {
         let (members, all) = (self.members(recording), recording.census.faults().all());
         let record = members.first()?;
-        let FaultKind::Heal { from, to, .. } = *record.kind else { return None };
+        let Fault::Heal { from, to, .. } = *record.kind else { return None };
         let is_same_link = |earlier: &&AppliedFault| {
             earlier.kind.link().is_some_and(|(near, far, _)| [(near, far), (far, near)].contains(&(from, to)))
         };
@@ -48,8 +47,8 @@ impl FaultGroup {
             return Some(Healed::OneOfSeveral(ended.time));
         }
         Some(match ended.or_else(|| earlier.iter().rfind(is_same_link)).map(|earlier| &*earlier.kind) {
-            Some(FaultKind::Cut { .. }) => Healed::Cut,
-            Some(FaultKind::Block { port, .. }) => Healed::Block(*port),
+            Some(Fault::Cut { .. }) => Healed::Cut,
+            Some(Fault::Block { port, .. }) => Healed::Block(*port),
             _ => Healed::Other,
         })
     }
@@ -98,7 +97,7 @@ pub(crate) fn fault_groups(recording: &Recording) -> Vec<FaultGroup> {
     let records = recording.census.faults().all();
     let mut groups: Vec<FaultGroup> = Vec::new();
     for simultaneous in records.chunk_by(|first, second| first.time == second.time) {
-        let mut kinds: Vec<(FaultKind, Vec<&AppliedFault>)> = Vec::new();
+        let mut kinds: Vec<(Fault, Vec<&AppliedFault>)> = Vec::new();
         for record in simultaneous {
             let kind = without_target(&record.kind);
             match kinds.iter_mut().find(|(known, _)| *known == kind) {
@@ -118,31 +117,31 @@ pub(crate) fn fault_groups(recording: &Recording) -> Vec<FaultGroup> {
 }
 
 /// A copy that is equal for all faults that differ only in their hosts, task or link.
-pub(crate) fn without_target(fault: &FaultKind) -> FaultKind {
+pub(crate) fn without_target(fault: &Fault) -> Fault {
     let mut fault = fault.clone();
     match &mut fault {
-        FaultKind::Crash { hosts }
-        | FaultKind::LoseDisk { hosts }
-        | FaultKind::Kill { hosts, .. }
-        | FaultKind::Stop { hosts }
-        | FaultKind::Restart { hosts }
-        | FaultKind::Freeze { hosts }
-        | FaultKind::Thaw { hosts }
-        | FaultKind::DiskFull { hosts, .. }
-        | FaultKind::FreeDisk { hosts }
-        | FaultKind::SlowDisk { hosts, .. } => hosts.clear(),
-        FaultKind::Cut { from, to, .. }
-        | FaultKind::Heal { from, to, .. }
-        | FaultKind::Slow { from, to, .. }
-        | FaultKind::Loss { from, to, .. }
-        | FaultKind::Block { from, to, .. }
-        | FaultKind::GossipLoss { from, to, .. } => [*from, *to] = [Place::Host(HostId(0)); 2],
-        FaultKind::KillTask { task } | FaultKind::ByHand { task, .. } => task.clear(),
-        FaultKind::Readdress { .. }
-        | FaultKind::Push { .. }
-        | FaultKind::Registry { .. }
-        | FaultKind::BlockPackets(_)
-        | FaultKind::UnblockPackets(_) => {}
+        Fault::Crash { hosts }
+        | Fault::LoseDisk { hosts }
+        | Fault::Kill { hosts, .. }
+        | Fault::Stop { hosts }
+        | Fault::Restart { hosts }
+        | Fault::Freeze { hosts }
+        | Fault::Thaw { hosts }
+        | Fault::DiskFull { hosts, .. }
+        | Fault::FreeDisk { hosts }
+        | Fault::SlowDisk { hosts, .. } => hosts.clear(),
+        Fault::Cut { from, to, .. }
+        | Fault::Heal { from, to, .. }
+        | Fault::Slow { from, to, .. }
+        | Fault::Loss { from, to, .. }
+        | Fault::Block { from, to, .. }
+        | Fault::GossipLoss { from, to, .. } => [*from, *to] = [Place::Host(HostId(0)); 2],
+        Fault::KillTask { task } | Fault::ByHand { task, .. } => task.clear(),
+        Fault::Readdress { .. }
+        | Fault::Push { .. }
+        | Fault::Registry { .. }
+        | Fault::BlockPackets(_)
+        | Fault::UnblockPackets(_) => {}
     }
     fault
 }

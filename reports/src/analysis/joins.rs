@@ -1,6 +1,5 @@
 //! Why a node could not join a swarm in time.
-use sim_core::model::{AppliedFault, FaultKind, Fact, FactRecord, Place, Subject, SwarmPort};
-use sim_core::record::events::Faults;
+use sim_core::model::{AppliedFault, Fault, Fact, FactRecord, Place, Subject, SwarmPort};
 use sim_core::model::details::ErrorReason;
 
 use crate::Run;
@@ -26,16 +25,16 @@ pub(crate) fn obstacle<'a>(answer: &FactRecord, run: &Run<'a>) -> Option<&'a Fac
 }
 
 /// The sides of a fault whose nodes cannot reach managers on the other side.
-fn closed_to(fault: &FaultKind) -> [Option<Place>; 2] {
-    if let FaultKind::Block { from, to, one_way, port: SwarmPort::Management } = fault {
+fn closed_to(fault: &Fault) -> [Option<Place>; 2] {
+    if let Fault::Block { from, to, one_way, port: SwarmPort::Management } = fault {
         return [Some(*from), (!one_way).then_some(*to)];
     }
-    if let FaultKind::Cut { from, to, .. } = fault { [Some(*from), Some(*to)] } else { [None; 2] }
+    if let Fault::Cut { from, to, .. } = fault { [Some(*from), Some(*to)] } else { [None; 2] }
 }
 
 /// True if a repair ends the fault, or could do so because the timeline asks for it.
 fn may_heal(repair: &AppliedFault, fault: &AppliedFault) -> bool {
-    matches!(*repair.kind, FaultKind::Heal { .. })
+    matches!(*repair.kind, Fault::Heal { .. })
         && repair.id > fault.id
         && repair.ends.is_none_or(|ended| ended == fault.id)
 }

@@ -1,6 +1,5 @@
 //! Selects the traffic sources whose latency the charts and the page show over time.
 use sim_core::Recording;
-use sim_core::record::events::Events;
 use sim_core::metrics::impact::is_from_users;
 use sim_core::kernel::SimDuration;
 use sim_core::model::setup::Traffic;
@@ -14,7 +13,7 @@ pub fn has_latency_history(source: &Traffic) -> bool {
 
 /// The sources with such a history that got an answer.
 pub(crate) fn latency_sources(recording: &Recording) -> Vec<TrafficId> {
-    let sources = recording.setup().into_iter().flat_map(|setup| &setup.traffic);
+    let sources = recording.setup.traffic.iter();
     let mut selected = Vec::new();
     for (index, (source, tally)) in sources.zip(&recording.tallies).enumerate() {
         if has_latency_history(source) && tally.total().answered > 0 {

@@ -4,7 +4,6 @@ use std::ops::Range;
 use sim_core::Recording;
 use sim_core::model::obstacle::ObstacleKind;
 use sim_core::metrics::conditions::Conditions;
-use sim_core::record::events::Faults;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::Label;
 

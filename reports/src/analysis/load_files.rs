@@ -1,8 +1,6 @@
 //! What was read from the load files of a scenario.
-use std::sync::Arc;
 
 use sim_core::kernel::SimDuration;
-use sim_core::model::setup::{Extensions, UserData};
 
 /// How a load file was read.
 #[derive(Debug, PartialEq)]
@@ -44,18 +42,4 @@ pub enum LoadUnit {
     Assumed,
 }
 
-pub(crate) fn loads(extensions: &Extensions) -> &[Arc<LoadSummary>] {
-    extensions.load_files.get::<Vec<Arc<LoadSummary>>>().map(Vec::as_slice).unwrap_or_default()
-}
 
-impl LoadSummary {
-    /// Adds it to a set-up, unless another source has read the same.
-    pub fn store_in(self, extensions: &mut Extensions) {
-        let summary = Arc::new(self);
-        let mut loads = loads(extensions).to_vec();
-        if !loads.contains(&summary) {
-            loads.push(summary);
-        }
-        extensions.load_files = UserData::new(loads);
-    }
-}

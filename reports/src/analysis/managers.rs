@@ -1,7 +1,6 @@
 //! Whether the managers can have a leader at the end of a run: how many are up, how many are needed, and what keeps the others away.
 use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{FaultKind, Fact, FactId, FactRecord, HostId, ManagerEvent, NodeRole, NodeState, Subject, SwarmPort};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, Fact, FactId, FactRecord, HostId, ManagerEvent, NodeRole, NodeState, Subject, SwarmPort};
 use sim_core::kernel::{Ppm, SortedMap, SortedSet};
 use sim_core::{RaftMember, Recording};
 
@@ -59,9 +58,9 @@ impl Managers {
     pub(crate) fn cut_off_from(&self, host: HostId, run: &Run<'_>) -> Vec<HostId> {
         let links = Conditions::at(run.recording.ended, &run.recording.census);
         // One direction is enough: a message and its answer each travel on a connection that the sender opens.
-        let stops_raft = |fault: &FaultKind| {
-            matches!(fault, FaultKind::Cut { .. } | FaultKind::Block { port: SwarmPort::Management, .. })
-                || matches!(fault, FaultKind::Loss { rate, .. } if *rate == Ppm(1_000_000))
+        let stops_raft = |fault: &Fault| {
+            matches!(fault, Fault::Cut { .. } | Fault::Block { port: SwarmPort::Management, .. })
+                || matches!(fault, Fault::Loss { rate, .. } if *rate == Ppm(1_000_000))
         };
         let is_cut_off =
             |other: &HostId| links.between([host, *other]).iter().any(|fault| stops_raft(&fault.kind));
@@ -110,10 +109,10 @@ impl Managers {
                     let fault = &*record.kind;
                     if matches!(
                         fault,
-                        FaultKind::Cut { .. }
-                            | FaultKind::Loss { .. }
-                            | FaultKind::Slow { .. }
-                            | FaultKind::Block { port: SwarmPort::Management, .. }
+                        Fault::Cut { .. }
+                            | Fault::Loss { .. }
+                            | Fault::Slow { .. }
+                            | Fault::Block { port: SwarmPort::Management, .. }
                     ) {
                         faults.insert(index.group(record.id).facts[0]);
                     }
@@ -134,7 +133,7 @@ pub(crate) fn has_moved(host: HostId, run: &Run<'_>) -> bool {
     let mut current_address = run.view.setup().hosts.get(host).map(|host| host.address);
     let mut joined_with = current_address;
     for record in &run.recording.facts {
-        if let Some(&FaultKind::Readdress { host: moved, address }) = run.recording.census.fault(record)
+        if let Some(&Fault::Readdress { host: moved, address }) = run.recording.record.fact.fault()
             && moved == host
         {
             current_address = Some(address);
@@ -158,9 +157,9 @@ pub(crate) fn concerns_managers(record: &FactRecord, recording: &Recording) -> b
         recording.census.nodes().any(|(_, node)| node.host == *host && node.role == NodeRole::Manager)
     };
     matches!(record.fact, Fact::Leadership { .. } | Fact::RaftMember { .. } | Fact::Manager { .. })
-        || recording.census.fault(record).is_some_and(|fault| fault.link().is_some())
+        || recording.record.fact.fault().is_some_and(|fault| fault.link().is_some())
         || matches!(&record.fact, Fact::WithoutEffect(reason) if reason.host().iter().any(is_manager))
-        || recording.census.fault(record).is_some_and(|fault| fault.hosts().iter().any(is_manager))
+        || recording.record.fact.fault().is_some_and(|fault| fault.hosts().iter().any(is_manager))
 }
 
 /// The fault that keeps the engine of a host from working, before a fact or at the end of the run.
@@ -180,13 +179,13 @@ fn cause_of_manager_end(host: HostId, recording: &Recording) -> Option<FactId> {
     let origin = origin(recording, last.id)?;
     let has_ended = matches!(last.fact, Fact::Manager { event: ManagerEvent::Ended, .. });
     let is_command = matches!(origin.fact, Fact::Command { .. });
-    let is_full_disk = matches!(recording.census.fault(origin), Some(FaultKind::DiskFull { .. }));
+    let is_full_disk = matches!(recording.origin.fact.fault(), Some(Fault::DiskFull { .. }));
     (has_ended && (is_command || is_full_disk)).then_some(origin.id)
 }
 
 fn last_disk_loss(host: HostId, recording: &Recording) -> Option<FactId> {
     let loses_disk =
-        |kind: &FaultKind| matches!(kind, FaultKind::LoseDisk { hosts } if hosts.contains(&host));
+        |kind: &Fault| matches!(kind, Fault::LoseDisk { hosts } if hosts.contains(&host));
     recording.census.faults().all().iter().rfind(|fault| loses_disk(&fault.kind)).map(|fault| fault.id)
 }
 

@@ -1,8 +1,7 @@
 //! Faults and repairs that changed nothing, and so are no reason for anything.
 
 use sim_core::Recording;
-use sim_core::model::{Event, Fact, FactId, FactRecord, HostId, Subject};
-use sim_core::record::events::{Events, Faults};
+use sim_core::model::{Fact, FactId, FactRecord, HostId, Subject, InfrastructureEvent};
 use sim_core::kernel::{SortedMap, SortedSet};
 
 /// For each fault, the hosts that it left as they were.
@@ -19,8 +18,8 @@ impl<'a> Unaffected<'a> {
                 hosts.entry(record.cause).or_default().extend(reason.host());
             }
         }
-        for record in recording.further_events() {
-            if let Event::DiskNotFull { host } = record.fact {
+        for record in recording.details() {
+            if let Fact::Infrastructure(InfrastructureEvent::DiskNotFull { host }) = record.fact {
                 hosts.entry(record.cause).or_default().insert(host);
             }
         }
@@ -35,7 +34,7 @@ impl<'a> Unaffected<'a> {
     /// True for a fault that had no effect on any of its hosts, or none on the host in question.
     pub(crate) fn had_no_effect(&self, record: &FactRecord, asked: Subject) -> bool {
         let objects = &self.recording.census;
-        let Some((fault, spared)) = objects.fault(record).zip(self.hosts.get(&record.id)) else {
+        let Some((fault, spared)) = record.fact.fault().zip(self.hosts.get(&record.id)) else {
             return false;
         };
         let is_asked = |host: &HostId| {

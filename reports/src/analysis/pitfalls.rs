@@ -1,7 +1,6 @@
 //! Commands and settings that have done something other than they seem to, although nothing has failed.
 use sim_core::Recording;
-use sim_core::model::{FaultKind, Availability, Fact, FactId, NodeId, NodeState, ServiceMode, ServiceSpec, TaskState};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, Availability, Fact, FactId, NodeId, NodeState, ServiceMode, ServiceSpec, TaskState};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::command::{DockerCommand, ServiceCommand, StackCommand};
 use sim_core::model::image::ImageReference;
@@ -64,7 +63,7 @@ fn old_digest(spec: &ServiceSpec, run: &Run<'_>) -> Option<Pitfall> {
         .faults()
         .all()
         .iter()
-        .filter(|fault| matches!(&*fault.kind, FaultKind::Push { image } if is_its_tag(image)));
+        .filter(|fault| matches!(&*fault.kind, Fault::Push { image } if is_its_tag(image)));
     // A digest is the number of earlier pushes.
     let missed = pushes.nth(container.digest? as usize)?;
     let names = recording.census.names();

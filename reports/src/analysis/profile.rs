@@ -1,26 +1,10 @@
 //! The profile of a service: what kind of program it is, each part with its evidence. `scenarios-core` derives it.
+pub use sim_core::model::setup::statements::{Data, Role, Schedule, Statement, Statements};
 use sim_core::kernel::SortedMap;
-use sim_core::model::setup::{Extensions, UserData};
 use sim_core::model::spec::Mount;
 use sim_core::model::{ServiceSpec, Setup};
 
-/// What a service is for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Role {
-    /// Its tasks are meant to keep running.
-    Serves,
-    /// A job, or a program that is meant to end and is not restarted.
-    RunsOnce,
-    /// A program that exits with 0 and has a long restart delay, as a substitute for cron.
-    Periodic(Schedule),
-}
 
-/// How a service repeats its work.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Schedule {
-    /// Its restart delay.
-    pub delay: sim_core::kernel::SimDuration,
-}
 
 /// What kind of program a service is.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -61,20 +45,6 @@ pub enum Answer {
     Yes,
 }
 
-/// What a service writes, the most valuable last.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Data {
-    /// Nothing, or only logs.
-    None,
-    /// It could write to its configuration, and is assumed not to.
-    Configuration,
-    /// Data that may be lost.
-    Cache,
-    /// Data that may or may not have to last.
-    Unclear,
-    /// Data that must not be lost.
-    Lasting,
-}
 
 /// The evidence for a part of a profile. Names of services are full names.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -161,57 +131,9 @@ pub enum Danger {
     Repetition,
 }
 
-/// What a stack file says about a service beyond its spec. None leaves a part to the evidence.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Statement {
-    /// `role` under `x-swarm-sim`.
-    pub role: Option<Role>,
-    /// `data`
-    pub data: Option<Data>,
-    /// `concurrent`
-    pub concurrent: Option<bool>,
-    /// `migrates`
-    pub migrates: Option<bool>,
-    /// `image`
-    pub local_image: Option<bool>,
-    /// `paths`
-    pub local_paths: Option<bool>,
-    /// True if it has the key `build`.
-    pub is_built: bool,
-    /// True if it has the key `expose`, or is stated to be a site.
-    pub listens: bool,
-    /// A service whose `depends_on` or `needs` names it.
-    pub dependent: Option<String>,
-    /// The source as it is written and the target of each mount of a relative or home path.
-    pub client_paths: Vec<(String, String)>,
-}
 
-/// The statements of all stack files that a set-up deploys, by the full names of their services.
-#[derive(Clone, Debug, Default)]
-pub struct Statements(pub SortedMap<String, Statement>);
 
-impl Statements {
-    /// Adds these to the statements in the extensions of a set-up.
-    pub fn store_in(&self, extensions: &mut Extensions) {
-        let mut all = extensions.stated_profiles.get::<Self>().cloned().unwrap_or_default();
-        all.0.extend(self.0.clone());
-        extensions.stated_profiles = UserData::new(all);
-    }
-}
 
-impl Statement {
-    /// The statement about a service. None if it does not come from a stack file.
-    #[must_use]
-    pub fn of<'a>(spec: &ServiceSpec, setup: &'a Setup) -> Option<&'a Self> {
-        Statement::about(&spec.annotations.name, setup)
-    }
-
-    /// Like [`Self::of`], by the full name of the service.
-    #[must_use]
-    pub fn about<'a>(service: &str, setup: &'a Setup) -> Option<&'a Self> {
-        setup.extensions().stated_profiles.get::<Statements>()?.0.get(service)
-    }
-}
 
 impl<T> Trait<T> {
     /// A conclusion with its evidence.
@@ -228,19 +150,6 @@ impl Trait<Answer> {
     }
 }
 
-impl Data {
-    /// True if advice must keep a second task away from it, and must not move its task.
-    #[must_use]
-    pub fn is_protected(self) -> bool {
-        self >= Data::Cache
-    }
-
-    /// True if its loss is harm.
-    #[must_use]
-    pub fn matters(self) -> bool {
-        self >= Data::Unclear
-    }
-}
 
 impl Profile {
     /// True if its name, image or command says that it is a migration.

@@ -9,8 +9,7 @@ use sim_core::Recording;
 use sim_core::model::request_reason::LocatedReason;
 use sim_core::traffic::reasons::{RequestGroup, SPAN_GAP, SentSpan};
 use sim_core::record::measures::request_reasons;
-use sim_core::model::{Event, Fact, FactId, HostId, NetworkId, ObjectId, ProxyFact, ProxyProblem, RequestsFailed, ServiceId, ServiceSpec, TaskId, TrafficId};
-use sim_core::record::events::Events;
+use sim_core::model::{Fact, FactId, HostId, NetworkId, ObjectId, ProxyFact, ProxyProblem, RequestsFailed, ServiceId, ServiceSpec, TaskId, TrafficId};
 use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
 pub(crate) use sim_core::model::request_reason::{Dropped, Ending, RequestReason, RequestReasonKind};
 
@@ -86,9 +85,9 @@ impl ReasonShare {
     ) -> Option<&'a str> {
         let (objects, mut last) = (&recording.census, None);
         let name_of = |service: Option<ServiceId>| service.map(|service| objects.service_name(service));
-        for record in recording.further_events().take_while(|record| record.time <= self.period.end) {
-            if let Event::Proxy(ProxyFact::Notices { proxy: task, service, problem: found, name }) =
-                record.fact
+        for record in recording.details().take_while(|record| record.time <= self.period.end) {
+            if let Fact::Proxy(ProxyFact::Notices { proxy: task, service, problem: found, name }) =
+                &record.fact
                 && *found == problem
                 && name_of(*service) == self.service
                 && name_of(objects.task(*task).and_then(|task| task.service)).is_none_or(|name| name == proxy)

@@ -53,7 +53,7 @@ impl Roles {
                 // The run has kept no facts.
                 specs.extend(view.store().and_then(|store| store.service(id)).map(|stored| &*stored.spec));
             }
-            let role = Role::of(&specs, requested.contains(&service.name), view.setup()).value;
+            let role = crate::analysis::roles::role_of(&specs, requested.contains(&service.name), view.setup()).value;
             if role == Role::Serves {
                 continue;
             }
@@ -89,64 +89,62 @@ impl Roles {
     }
 }
 
-impl Role {
-    /// The role of a service. `specs` has its versions, the present one last.
-    #[must_use]
-    pub fn of(specs: &[&ServiceSpec], gets_requests: bool, setup: &Setup) -> Trait<Role> {
-        let Some(spec) = specs.last() else { return Trait::new(Role::Serves, Clue::Default) };
-        if spec.mode.is_job() {
-            Trait::new(Role::RunsOnce, Clue::Job)
-        } else if let Some(role) = Statement::of(spec, setup).and_then(|stated| stated.role) {
-            Trait::new(role, Clue::Stated)
-        } else if spec.endpoint.as_ref().is_some_and(|endpoint| !endpoint.ports.is_empty()) {
-            Trait::new(Role::Serves, Clue::Port)
-        } else if gets_requests {
-            Trait::new(Role::Serves, Clue::Requests)
-        } else {
-            let role = role_of_program(specs, setup);
-            Trait::new(role, if role == Role::Serves { Clue::Default } else { Clue::ProgramEnds })
+/// The role of a service. `specs` has its versions, the present one last.
+#[must_use]
+pub fn role_of(specs: &[&ServiceSpec], gets_requests: bool, setup: &Setup) -> Trait<Role> {
+    let Some(spec) = specs.last() else { return Trait::new(Role::Serves, Clue::Default) };
+    if spec.mode.is_job() {
+        Trait::new(Role::RunsOnce, Clue::Job)
+    } else if let Some(role) = Statement::of(spec, setup).and_then(|stated| stated.role) {
+        Trait::new(role, Clue::Stated)
+    } else if spec.endpoint.as_ref().is_some_and(|endpoint| !endpoint.ports.is_empty()) {
+        Trait::new(Role::Serves, Clue::Port)
+    } else if gets_requests {
+        Trait::new(Role::Serves, Clue::Requests)
+    } else {
+        let role = role_of_program(specs, setup);
+        Trait::new(role, if role == Role::Serves { Clue::Default } else { Clue::ProgramEnds })
+    }
+}
+
+/// True if a task has ended as its service intends.
+#[must_use]
+pub fn intends(self, failure: &TaskFailure) -> bool {
+    self != Role::Serves && failure.obstacle == Obstacle::Exits { code: 0 }
+}
+
+/// True if a replica has been missing for longer than the role explains.
+pub(crate) fn is_held_up_by(self, gap: &Gap) -> bool {
+    let last = gap.last_obstacle().kind;
+    let is_blocked = gap.end == GapEnd::Open && self.is_hindered_by(last) && !last.is_routine();
+    let waits = gap.intervals.iter().filter(|wait| self.is_hindered_by(wait.obstacle.kind()));
+    let hindered = waits.fold(SimDuration::ZERO, |sum, wait| sum + wait.time);
+    match self {
+        Role::Serves => true,
+        Role::RunsOnce => is_blocked || hindered > SLACK,
+        Role::Periodic(schedule) => {
+            // One run that could not start is told with the other runs. The pauses around it are no outage.
+            let has_skipped_run = gap.end != GapEnd::Open
+                && hindered <= SLACK
+                && gap.period.end.since(gap.period.start) <= schedule.delay.times(2) + SLACK;
+            let is_late = gap.count == 1
+                && !has_skipped_run
+                && gap.period.end.since(gap.period.start) > schedule.delay + SLACK;
+            // What stands in the way during a pause may be gone when the next run is due.
+            is_late
+                || is_blocked
+                    && (gap.trigger == Trigger::FirstStart || last == ObstacleKind::RestartsGivenUp)
         }
     }
+}
 
-    /// True if a task has ended as its service intends.
-    #[must_use]
-    pub fn intends(self, failure: &TaskFailure) -> bool {
-        self != Role::Serves && failure.obstacle == Obstacle::Exits { code: 0 }
-    }
-
-    /// True if a replica has been missing for longer than the role explains.
-    pub(crate) fn is_held_up_by(self, gap: &Gap) -> bool {
-        let last = gap.last_obstacle().kind;
-        let is_blocked = gap.end == GapEnd::Open && self.is_hindered_by(last) && !last.is_routine();
-        let waits = gap.intervals.iter().filter(|wait| self.is_hindered_by(wait.obstacle.kind()));
-        let hindered = waits.fold(SimDuration::ZERO, |sum, wait| sum + wait.time);
-        match self {
-            Role::Serves => true,
-            Role::RunsOnce => is_blocked || hindered > SLACK,
-            Role::Periodic(schedule) => {
-                // One run that could not start is told with the other runs. The pauses around it are no outage.
-                let has_skipped_run = gap.end != GapEnd::Open
-                    && hindered <= SLACK
-                    && gap.period.end.since(gap.period.start) <= schedule.delay.times(2) + SLACK;
-                let is_late = gap.count == 1
-                    && !has_skipped_run
-                    && gap.period.end.since(gap.period.start) > schedule.delay + SLACK;
-                // What stands in the way during a pause may be gone when the next run is due.
-                is_late
-                    || is_blocked
-                        && (gap.trigger == Trigger::FirstStart || last == ObstacleKind::RestartsGivenUp)
-            }
-        }
-    }
-
-    /// False for what follows from the end of a program that is meant to end.
-    pub(crate) fn is_hindered_by(self, kind: ObstacleKind) -> bool {
-        use ObstacleKind::{Exits, RestartDelay, RestartsGivenUp};
-        match self {
-            Role::Serves => true,
-            Role::RunsOnce => !matches!(kind, Exits | RestartDelay | RestartsGivenUp),
-            Role::Periodic(_) => !matches!(kind, Exits | RestartDelay),
-        }
+/// False for what follows from the end of a program that is meant to end.
+pub(crate) fn is_hindered_by(self, kind: ObstacleKind) -> bool {
+    use ObstacleKind::{Exits, RestartDelay, RestartsGivenUp};
+    match self {
+        Role::Serves => true,
+        Role::RunsOnce => !matches!(kind, Exits | RestartDelay | RestartsGivenUp),
+        Role::Periodic(_) => !matches!(kind, Exits | RestartDelay),
     }
 }
 

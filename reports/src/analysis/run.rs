@@ -1,10 +1,13 @@
 //! The input of a report.
+use std::sync::Arc;
+
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{CommandId, Explanation, Setup};
 use sim_core::{Recording, Simulation, View, Violation};
 
 use crate::analysis::raft::RaftHistory;
 use crate::analysis::verdict_notes::VerdictNotes;
+use crate::analysis::load_files::LoadSummary;
 
 pub(crate) const DAY: SimDuration = SimDuration::from_secs(86_400);
 
@@ -25,6 +28,8 @@ pub struct Run<'a> {
     pub expectations: &'a [ExpectationResult],
     /// Violated invariants of the simulator; empty if they were not checked.
     pub violations: &'a [Violation],
+    /// What stands beside the verdict.
+    pub notes: &'a VerdictNotes,
     /// The placement to explain, if requested.
     pub placement: Option<PlacementExplanation<'a>>,
     /// The Raft states of the managers over time, if requested.
@@ -34,9 +39,7 @@ pub struct Run<'a> {
 /// True for the set-up of a long run: one with failure processes, or with fast-forward over a day or more.
 #[must_use]
 pub fn is_long_run(setup: &Setup) -> bool {
-    let extensions = setup.extensions();
-    extensions.has_failure_processes
-        || extensions.fast_forward.is_some() && setup.until >= SimTime::ZERO + DAY
+    setup.has_failure_processes || setup.fast_forward.is_some() && setup.until >= SimTime::ZERO + DAY
 }
 
 /// The scenario.
@@ -54,6 +57,9 @@ pub struct ScenarioInfo {
     pub params: Vec<(String, String)>,
     /// Names that its author gave to commands.
     pub command_names: Vec<(CommandId, String)>,
+    /// How its load files were read.
+    #[doc(hidden)]
+    pub load_files: Vec<Arc<LoadSummary>>,
 }
 
 /// A request to explain the placement of a task.
@@ -104,6 +110,7 @@ impl<'a> Run<'a> {
             state_hashes: &[],
             expectations: &[],
             violations: simulation.violations(),
+            notes: VerdictNotes::none(),
             placement: None,
             raft: None,
         }
@@ -123,7 +130,7 @@ impl<'a> Run<'a> {
     #[must_use]
     pub fn passed(&self) -> bool {
         self.violations.is_empty()
-            && !VerdictNotes::of(self.recording).fails()
+            && !self.notes.fails()
             && self.expectations.iter().all(|result| result.verdict != ExpectationStatus::Failed)
     }
 }

@@ -8,8 +8,7 @@ use sim_core::Recording;
 use sim_core::metrics::obstacles::{Breakdown, Gap, GapEnd, Interval, ObstacleTime, Recovery, TaskFailure, Trigger, UpdateOutcome, UpdateReaction, UpdateRecord};
 use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter};
 use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{Event, FaultKind, FactId, HostId, NodeState, ServiceId, TaskId};
-use sim_core::record::events::{Events, Faults};
+use sim_core::model::{Fact, Fault, FactId, HostId, NodeState, ServiceId, TaskId, InfrastructureEvent};
 use sim_core::kernel::{SimDuration, SimTime};
 
 pub use self::exceptions::has_exited_cleanly;
@@ -407,8 +406,8 @@ pub fn token_expiry(obstacle: Obstacle, failed: Option<TaskId>, recording: &Reco
     if obstacle != Obstacle::PullFails {
         return None;
     }
-    recording.further_events().find_map(|record| {
-        let Event::TokenExpired { task, expired, .. } = record.fact else { return None };
+    recording.details().find_map(|record| {
+        let Fact::Infrastructure(InfrastructureEvent::TokenExpired { task, expired, .. }) = record.fact else { return None };
         (Some(task) == failed).then_some(expired)
     })
 }
@@ -418,7 +417,7 @@ fn follows_short_freeze(recovery: &Recovery, recording: &Recording) -> bool {
     let Trigger::Fault(id) = recovery.trigger else { return false };
     let Some(fault) = recording.census.faults().get(id) else { return false };
     let soon = Conditions::at(fault.time + LONG_WAIT, &recording.census);
-    matches!(*fault.kind, FaultKind::Freeze { .. })
+    matches!(*fault.kind, Fault::Freeze { .. })
         && fault.kind.hosts().iter().all(|host| soon.of_host(*host).is_none())
         && recovery.is_healed()
         && !recovery.breakdown.time_of(ObstacleKind::Start).is_zero()

@@ -1,7 +1,6 @@
 //! Which facts the story leaves out, which ones it joins however far apart they are, and what it tells that no fact records.
 use sim_core::Recording;
-use sim_core::model::{Event, EventRecord, Fact, FactId, FactRecord, Failure, FailureDetail, NeedFact, NeedReaction, ObjectId, Subject, TaskId, TaskState, TrafficId};
-use sim_core::record::events::Events;
+use sim_core::model::{Fact, FactRecord, FactId, Failure, FailureDetail, NeedFact, NeedReaction, ObjectId, Subject, TaskId, TaskState, TrafficId};
 use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
 
 use crate::analysis::crash_loops::CrashLoops;
@@ -70,7 +69,7 @@ pub(crate) fn unallocated(recording: &Recording) -> Vec<&FactRecord> {
     let mut still_new = Vec::<Option<&FactRecord>>::new();
     let mut overdue = Vec::new();
     let is_long = |created: &&FactRecord, until: SimTime| until > created.time + ALLOCATION_LONG;
-    for record in &recording.facts {
+    for record in recording.facts.iter().filter(|record| !record.fact.is_detail()) {
         let Subject::Task(task) = record.fact.subject() else { continue };
         let index = task.index();
         if matches!(record.fact, Fact::TaskCreated { .. }) {
@@ -90,11 +89,11 @@ pub(crate) fn unallocated(recording: &Recording) -> Vec<&FactRecord> {
 
 /// When the program of each task has given up for lack of what it needs.
 pub(crate) fn exits_for_missing_need(recording: &Recording) -> SortedMap<TaskId, SimTime> {
-    let exit = |record: EventRecord<'_>| {
-        let Event::Need(NeedFact::Missing(need)) = record.fact else { return None };
+    let exit = |record: &FactRecord| {
+        let Fact::Need(NeedFact::Missing(need)) = &record.fact else { return None };
         (need.reaction == NeedReaction::Exits).then_some((need.task, record.time))
     };
-    recording.further_events().filter_map(exit).collect()
+    recording.details().filter_map(exit).collect()
 }
 
 /// The first and the last time that a fact is about. Lost requests count when they were sent, as in the tallies, and not

@@ -1,5 +1,4 @@
 //! Selects the facts that belong to the history of a subject.
-use sim_core::record::events::Faults;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, FactRecord, HostId, NodeId, Place, Subject};
 
@@ -24,7 +23,7 @@ pub(crate) fn facts_about<'a>(subject: Subject, causes: &Causes<'a>) -> Vec<&'a 
     // Facts of a separate swarm do not concern objects of the swarm that is shown.
     let elsewhere = recording.recorded_after_log_fork();
     let is_shown = recording.census.is_present(subject);
-    let facts = recording.facts.iter().filter(|record| !(is_shown && elsewhere(record)));
+    let facts = recording.facts.iter().filter(|record| !(record.fact.is_detail() || is_shown && elsewhere(record)));
     facts.filter(concerns).collect()
 }
 
@@ -57,7 +56,7 @@ fn concerns(record: &FactRecord, subject: Subject, causes: &Causes<'_>) -> bool 
 }
 
 fn concerns_host(record: &FactRecord, host: HostId, objects: &ObjectIndex) -> bool {
-    let is_hit = objects.fault(record).is_some_and(|fault| fault.hosts().contains(&host));
+    let is_hit = record.fact.fault().is_some_and(|fault| fault.hosts().contains(&host));
     is_hit || record.fact.subject() == Subject::Host(host)
 }
 

@@ -1,7 +1,6 @@
 //! The facts with which tasks have ended by themselves.
 use sim_core::Recording;
-use sim_core::model::{FaultKind, Fact, FactRecord, ServiceId, TaskId, TaskState};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, Fact, FactRecord, ServiceId, TaskId, TaskState};
 use sim_core::record::restart_loops::RestartLoop;
 use sim_core::kernel::SimDuration;
 use sim_core::model::task::NonZeroExit;
@@ -40,7 +39,7 @@ pub(crate) fn has_ended_recently(task: TaskId, recording: &Recording, within: Si
         matches!(
             record.fact,
             Fact::ServiceUpdated { .. } | Fact::ServiceCreated { .. } | Fact::ServiceRemoved { .. }
-        ) || recording.census.fault(record).is_some_and(FaultKind::is_repair)
+        ) || recording.record.fact.fault().is_some_and(Fault::is_repair)
     };
     kind_of_end(&end.fact).is_some()
         && recording.ended.since(end.time) <= within

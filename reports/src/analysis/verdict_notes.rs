@@ -1,13 +1,11 @@
 //! What stands beside the verdict of a run, and whether that fails the run.
-use sim_core::Recording;
-use sim_core::model::setup::UserData;
 
 use crate::analysis::controllers::{ControllerDefect, ControllerLog};
 use crate::analysis::lasting::LastingHarm;
 use crate::analysis::untested::Untested;
 
-/// The notes of a run. Its recording keeps them, because the released [`Run`](crate::Run) cannot get another field.
-#[derive(Clone, Default)]
+/// The notes of a run.
+#[derive(Clone, Debug, Default)]
 pub struct VerdictNotes {
     /// What was not tested, in the order of the lines.
     pub untested: Vec<Untested>,
@@ -22,23 +20,18 @@ pub struct VerdictNotes {
 }
 
 impl VerdictNotes {
-    /// The notes of a recording. They are empty unless the run was that of a scenario.
-    #[must_use]
-    pub fn of(recording: &Recording) -> &Self {
-        static EMPTY: VerdictNotes = VerdictNotes {
+    /// The notes of a run that is no scenario's.
+    pub(crate) fn none() -> &'static Self {
+        static NONE: VerdictNotes = VerdictNotes {
             untested: Vec::new(),
             is_strict: false,
             unexpected: Vec::new(),
             fails_on_harm: false,
             controllers: Vec::new(),
         };
-        recording.census.untested.get().unwrap_or(&EMPTY)
+        &NONE
     }
 
-    /// Replaces the notes of a recording.
-    pub fn store_in(self, recording: &mut Recording) {
-        recording.census.untested = UserData::new(self);
-    }
 
     /// Why a controller could not be tested, if one could not.
     #[must_use]

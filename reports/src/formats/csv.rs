@@ -6,7 +6,6 @@
 use std::io::{self, Write};
 
 use sim_core::Recording;
-use sim_core::record::events::Faults;
 use sim_core::metrics::{Label, Measurement};
 
 use crate::wording::text::written;
@@ -47,7 +46,7 @@ fn prefix(measurement: &Measurement, recording: &Recording) -> String {
             Label::Host(id) => host = recording.census.names().host(*id).to_owned(),
             Label::Fault(id) => {
                 let applied = recording.census.faults().get(*id).expect("labels name faults that struck");
-                fault = recording.census.fault_name(&applied.kind);
+                fault = recording.census.names().fault(&applied.kind);
                 fact = id.0.to_string();
             }
             Label::Traffic(id) => traffic = recording.census.names().traffic(*id).to_owned(),

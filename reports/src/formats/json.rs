@@ -8,7 +8,6 @@ use std::io::{self, Write};
 use serde::ser::{Serialize, SerializeMap, Serializer};
 use serde_json::{Map, Value, json};
 use sim_core::Recording;
-use sim_core::record::events::Faults;
 use sim_core::kernel::SortedMap;
 use sim_core::metrics::{Label, Measurement};
 use sim_core::model::{Fact, NodeId, PortConfig, ServiceId, Task};
@@ -115,7 +114,7 @@ fn without_traffic(answer: &RunAnswer<'_>) -> Value {
         "ended_ns": run.recording.ended.as_nanos(),
         "passed": run.passed(),
         "expectations": run.expectations.iter().map(expectation).collect::<Vec<_>>(),
-        "untested": VerdictNotes::of(run.recording).untested.iter().map(Untested::json).collect::<Vec<_>>(),
+        "untested": run.notes.untested.iter().map(Untested::json).collect::<Vec<_>>(),
         "unexpected_harm": unexpected_harm(run),
         "violations": violations(run),
         "commands": commands(run),
@@ -140,7 +139,7 @@ fn without_traffic(answer: &RunAnswer<'_>) -> Value {
             "states": states,
         },
     });
-    if let logs @ [_, ..] = &VerdictNotes::of(run.recording).controllers[..] {
+    if let logs @ [_, ..] = &run.notes.controllers[..] {
         object["controllers"] = controllers_json(logs);
     }
     if let Some(skipped) = run.view.skipped_time(run.recording.ended) {
@@ -172,7 +171,7 @@ pub(crate) fn expectation(expectation: &ExpectationResult) -> Value {
 }
 
 fn unexpected_harm(run: &Run<'_>) -> Value {
-    let harms = VerdictNotes::of(run.recording).unexpected.iter();
+    let harms = run.notes.unexpected.iter();
     harms
         .map(|harm| json!({ "kind": harm.kind.name(), "subject": harm.subject, "text": harm.to_string() }))
         .collect()
@@ -342,7 +341,7 @@ pub(crate) fn metric(measurement: &Measurement, recording: &Recording) -> Value 
             Label::Fault(fact) => {
                 let fault = recording.census.faults().get(*fact).expect("labels name faults that struck");
                 labels.insert("fact".to_owned(), fact.0.into());
-                ("fault", recording.census.fault_name(&fault.kind).into())
+                ("fault", recording.census.names().fault(&fault.kind).into())
             }
         };
         labels.insert(key.to_owned(), value);

@@ -4,7 +4,6 @@ pub(crate) mod sites;
 
 use serde_json::{Value, json};
 use sim_core::Recording;
-use sim_core::record::events::Faults;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{Fact, NoEffect};
 

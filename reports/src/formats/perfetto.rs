@@ -5,7 +5,6 @@
 
 use serde_json::{Value, json};
 use sim_core::Recording;
-use sim_core::record::events::Faults;
 use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::model::{ContainerEvent, Fact, FactId, FactRecord, HostId, ObjectId, TaskId};
 
@@ -43,8 +42,8 @@ pub fn perfetto_json(recording: &Recording) -> String {
                 let took = answers.get(command).copied().unwrap_or(0);
                 trace.instant(record, &typed(line), took);
             }
-            _ if let Some(fault) = recording.census.fault(record) => {
-                trace.instant(record, &recording.census.fault_name(fault), 0)
+            _ if let Some(fault) = recording.record.fact.fault() => {
+                trace.instant(record, &recording.census.names().fault(fault), 0)
             }
             Fact::Leadership { host, active: true } => {
                 trace.open.insert((process(*host), MANAGER), ("leads", record.time));

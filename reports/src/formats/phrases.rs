@@ -50,7 +50,7 @@ pub fn heading(run: &Run<'_>) -> Text {
 pub fn ending(run: &Run<'_>, caveat: Text) -> Text {
     let failed = run.expectations.iter().filter(|result| result.verdict == ExpectationStatus::Failed);
     let mut text = expectation_lines(&failed.cloned().collect::<Vec<_>>());
-    text.append(untested_section(&VerdictNotes::of(run.recording).untested, UNTESTED_MAX, Locale::ENGLISH));
+    text.append(untested_section(&run.notes.untested, UNTESTED_MAX, Locale::ENGLISH));
     if !caveat.is_empty() {
         text.plain("Swarm: ");
         text.append(caveat);

@@ -155,7 +155,7 @@ pub fn report_for_page(answer: &RunAnswer<'_>, caveat: Text, locale: Locale) -> 
         sections.push(site_model(run, style));
     }
     sections.extend(closing_sections(&words, caveat, style));
-    if VerdictNotes::of(run.recording).untested.is_empty() {
+    if run.notes.untested.is_empty() {
         sections.push(nothing_untested(locale));
     }
     let name = run.scenario.name.clone();
@@ -168,7 +168,7 @@ fn closing_sections(words: &AnswerWords<'_>, caveat: Text, style: ReportStyle) -
     let (run, locale) = (words.answer.run, style.locale);
     let mut sections = Vec::new();
     let controllers =
-        controllers_text(&VerdictNotes::of(run.recording).controllers, style.limit(CONTROLLER_LINES), locale);
+        controllers_text(&run.notes.controllers, style.limit(CONTROLLER_LINES), locale);
     if !controllers.is_empty() {
         sections.push(Section::new(Topic::Incidents, vec![Part::Gap, Part::Prose(controllers)]));
     }
@@ -185,7 +185,7 @@ fn closing_sections(words: &AnswerWords<'_>, caveat: Text, style: ReportStyle) -
         sections.extend(summary_sections(words, style));
     }
     sections.extend(untested_topic(
-        &VerdictNotes::of(run.recording).untested,
+        &run.notes.untested,
         style.limit(UNTESTED_MAX),
         locale,
     ));
@@ -210,7 +210,7 @@ fn heading_with(run: &Run<'_>, about: &str, text: &mut Text, locale: Locale) {
 
 /// How the load files were read, and how much of the run was skipped.
 fn inputs(run: &Run<'_>, locale: Locale) -> Section {
-    let mut parts = load_file_parts(run.view.setup().extensions(), locale);
+    let mut parts = load_file_parts(&run.scenario.load_files, locale);
     parts.extend(fast_forward_sentences(run, locale).into_iter().map(Part::faint));
     Section::new(Topic::Assumptions, parts)
 }

@@ -46,7 +46,7 @@ pub fn output(exchange: &Exchange, locale: Locale) -> Text {
 }
 
 fn exchanges<'a>(run: &Run<'a>) -> impl Iterator<Item = &'a Exchange> {
-    let session = run.view.setup().extensions().shell.as_ref();
+    let session = run.view.setup().shell.as_ref();
     let end = run.recording.ended;
     session.into_iter().flat_map(|session| &session.exchanges).filter(move |exchange| exchange.ended <= end)
 }
@@ -98,5 +98,5 @@ pub(crate) fn transcript_json(run: &Run<'_>) -> Option<Value> {
             "exit": exchange.exit, "stdout": stdout, "stderr": stderr, "notes": notes,
         })
     };
-    run.view.setup().extensions().shell.as_ref().map(|_| exchanges(run).map(line).collect())
+    run.view.setup().shell.as_ref().map(|_| exchanges(run).map(line).collect())
 }

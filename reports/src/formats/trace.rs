@@ -5,7 +5,9 @@
 use serde_json::{Map, Value, json};
 use sim_core::kernel::trace::Record;
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{ExtendedRecord, FactRecord, FactValue, Subject};
+use sim_core::model::{FactRecord, FactValue, Subject, Fact, FactId};
+use sim_core::model::fact::encoding::Announcement;
+use sim_core::record::quotations::as_displayed;
 
 use crate::ScenarioInfo;
 use crate::wording::locale::Locale;
@@ -19,24 +21,29 @@ pub fn trace_header(scenario: &ScenarioInfo) -> String {
     json!({ "schema": "swarm-sim/trace/1", "scenario": name, "seed": seed, "params": params }).to_string()
 }
 
-/// The line of a fact, without a line break.
+/// The line of a fact, without a line break at the end. An [`Announcement`] has two lines.
 #[must_use]
 pub fn trace_line(record: &FactRecord, objects: &ObjectIndex) -> String {
-    trace_object(&sim_core::record::quotations::as_displayed(record), objects).to_string()
+    let first = trace_object(&as_displayed(record), objects);
+    let Some(Announcement { kind, .. }) = announcement(record, objects) else { return first.to_string() };
+
+    let next = Record { id: FactId(record.id.0 + 1), time: record.time, cause: record.id, commit: None, fact: () };
+    let mut second = shared_keys(&next, Subject::Run, "infrastructure", objects);
+    second.insert("event".to_owned(), "fault".into());
+    second.insert("fault".to_owned(), kind.into());
+    format!("{first}\n{}", Value::Object(second))
 }
 
-/// The line of an extended fact, without a line break.
-#[must_use]
-pub fn extended_trace_line(record: &ExtendedRecord, objects: &ObjectIndex) -> String {
-    let mut line = shared_keys(record, record.fact.subject(), record.fact.kind(), objects);
-    record.fact.visit(&mut |key, value| {
-        line.insert(key.to_owned(), json(value, objects));
-    });
-    Value::Object(line).to_string()
+fn announcement(record: &FactRecord, objects: &ObjectIndex) -> Option<Announcement> {
+    Announcement::of(record.fact.fault()?, &|place| objects.names().place(place))
 }
 
 /// A fact as an object.
 pub(crate) fn trace_object(record: &FactRecord, objects: &ObjectIndex) -> Value {
+    if let Some(Announcement { note, .. }) = announcement(record, objects) {
+        return trace_object(&Record { fact: Fact::Note { text: note.into() }, ..record.clone() }, objects);
+    }
+
     let mut line = shared_keys(record, record.fact.subject(), record.fact.kind(), objects);
     record.fact.visit(&mut |key, value| {
         line.insert(key.to_owned(), json(value, objects));

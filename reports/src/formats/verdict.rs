@@ -30,7 +30,7 @@ pub(crate) fn verdict_sections(
 
 /// The harm that a passed check would hide. A run that checks nothing has only its answer.
 fn unexpected_harm(run: &Run<'_>, locale: Locale) -> Option<Section> {
-    let notes = VerdictNotes::of(run.recording);
+    let notes = run.notes;
     let is_check = notes.fails_on_harm || !run.expectations.is_empty();
     let sentence = unexpected_sentence(&notes.unexpected, locale).filter(|_| is_check)?;
     Some(Section::new(Topic::Caveats, vec![Part::Line(Tone::Bad, sentence)]))
@@ -61,7 +61,7 @@ fn verdict(run: &Run<'_>, findings: Option<(Tone, String)>, locale: Locale) -> V
         text.push_str(&format!(", {}", say!(locale, "report-violations", count = run.violations.len())));
     }
     let mut remarks = Vec::from_iter(findings);
-    let untested = VerdictNotes::of(run.recording).untested.len();
+    let untested = run.notes.untested.len();
     if untested > 0 {
         remarks.push((Tone::Fault, say!(locale, "untested-count", count = untested)));
     }

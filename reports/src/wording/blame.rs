@@ -1,5 +1,4 @@
 //! The blame in words, and what the runs without it show.
-use sim_core::record::events::Faults;
 use sim_core::kernel::SimDuration;
 use sim_core::model::{Fact, FactId, size_text};
 

@@ -2,7 +2,7 @@
 mod nouns;
 
 use sim_core::Recording;
-use sim_core::model::{AppliedFault, FaultKind, Place};
+use sim_core::model::{AppliedFault, Fault, Place};
 use sim_core::kernel::SortedSet;
 use sim_core::metrics::Names;
 
@@ -51,32 +51,32 @@ fn describe(members: &[&AppliedFault], healed: Option<Healed>, names: &Names, lo
     let noun = noun(fault, &Target { words: &target, count, firewall: &place }, names, locale);
     #[expect(clippy::wildcard_enum_match_arm, reason = "other faults are told by their name")]
     let (headline, past) = match fault {
-        FaultKind::Crash { .. } => (None, Some(say!(locale, "fault-crash-past", hosts))),
-        FaultKind::LoseDisk { .. } => (None, Some(say!(locale, "fault-lose-disk-past", hosts, count))),
-        FaultKind::Restart { .. } => (None, Some(say!(locale, "fault-restart-past", hosts))),
-        FaultKind::Kill { .. } => (None, Some(say!(locale, "fault-kill-past", count, hosts))),
-        FaultKind::Stop { .. } => (None, Some(say!(locale, "fault-stop-past", count, hosts))),
-        FaultKind::Freeze { .. } => (None, Some(say!(locale, "fault-freeze-past", count, hosts))),
-        FaultKind::Thaw { .. } => (None, Some(say!(locale, "fault-thaw-past", count, hosts))),
-        FaultKind::DiskFull { .. } => (
+        Fault::Crash { .. } => (None, Some(say!(locale, "fault-crash-past", hosts))),
+        Fault::LoseDisk { .. } => (None, Some(say!(locale, "fault-lose-disk-past", hosts, count))),
+        Fault::Restart { .. } => (None, Some(say!(locale, "fault-restart-past", hosts))),
+        Fault::Kill { .. } => (None, Some(say!(locale, "fault-kill-past", count, hosts))),
+        Fault::Stop { .. } => (None, Some(say!(locale, "fault-stop-past", count, hosts))),
+        Fault::Freeze { .. } => (None, Some(say!(locale, "fault-freeze-past", count, hosts))),
+        Fault::Thaw { .. } => (None, Some(say!(locale, "fault-thaw-past", count, hosts))),
+        Fault::DiskFull { .. } => (
             Some(say!(locale, "fault-disk-full-now", count, hosts)),
             Some(say!(locale, "fault-disk-full-past", count, hosts)),
         ),
-        FaultKind::FreeDisk { .. } => (
+        Fault::FreeDisk { .. } => (
             Some(say!(locale, "fault-free-disk-now", count, hosts)),
             Some(say!(locale, "fault-free-disk-past", hosts)),
         ),
-        FaultKind::Block { port, .. } => {
+        Fault::Block { port, .. } => {
             (Some(say!(locale, "fault-blocked", what = port_name(*port, locale), place)), None)
         }
-        FaultKind::BlockPackets(rule) => {
+        Fault::BlockPackets(rule) => {
             let what = packets_name(rule.packets, locale);
             (
                 Some(say!(locale, "fault-blocked", what, place)),
                 Some(say!(locale, "fault-blocked-past", what, place)),
             )
         }
-        FaultKind::UnblockPackets(rule) => {
+        Fault::UnblockPackets(rule) => {
             let what = packets_name(rule.packets, locale);
             (
                 Some(say!(locale, "fault-open-again", what, place)),
@@ -93,8 +93,8 @@ fn describe(members: &[&AppliedFault], healed: Option<Healed>, names: &Names, lo
 }
 
 /// The names of the hosts or of the task that a fault hits.
-pub(super) fn targets(fault: &FaultKind, names: &Names) -> Vec<String> {
-    if let FaultKind::KillTask { task } | FaultKind::ByHand { task, .. } = fault {
+pub(super) fn targets(fault: &Fault, names: &Names) -> Vec<String> {
+    if let Fault::KillTask { task } | Fault::ByHand { task, .. } = fault {
         return vec![task.clone()];
     }
     fault.hosts().iter().map(|host| names.host(*host).to_owned()).collect()

@@ -90,7 +90,7 @@ pub(crate) fn unusable_network(
 /// Why the proxy in a container of a service exits at its start. None if it starts, or if there is no proxy.
 #[must_use]
 pub fn why_proxy_exits(setup: &Setup, service: &str, container: &ContainerSpec) -> Option<String> {
-    let (problem, flag) = sim_core::proxy::rejection(setup.extensions(), container)?;
+    let (problem, flag) = sim_core::proxy::rejection(setup, container)?;
     Some(sentence(problem, service, None, &flag, Locale::ENGLISH))
 }
 

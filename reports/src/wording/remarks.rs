@@ -12,8 +12,7 @@ mod series;
 mod standalone;
 
 use sim_core::Recording;
-use sim_core::model::{Event, EventRecord, DataEvent, OomScope, Subject};
-use sim_core::record::events::Events;
+use sim_core::model::{Fact, FactRecord, DataEvent, OomScope, Subject, InfrastructureEvent};
 use sim_core::kernel::{SortIndirect, SimTime};
 
 pub use self::data::data_sentence;
@@ -37,20 +36,16 @@ enum Topic {
     Standalone,
 }
 
-/// The topic that tells an event. None if the story has a line for it, or if the ledger of volumes does.
-fn topic(event: Event<'_>) -> Option<Topic> {
-    match event {
-        Event::Core(_) | Event::Fault(_) | Event::Note(_) | Event::Data(_) => None,
-        Event::DiskNotFull { .. }
-        | Event::NoSpace { .. }
-        | Event::LogTorn { .. }
-        | Event::LogRepaired { .. }
-        | Event::TokenExpired { .. }
-        | Event::DataPathPort { .. } => Some(Topic::Infrastructure),
-        Event::Proxy(_) => Some(Topic::Proxies),
-        Event::Standalone(_) => Some(Topic::Standalone),
-        Event::Need(_) => Some(Topic::Needs),
-        Event::OutOfMemory(_) | Event::MemoryInUse(_) => Some(Topic::Memory),
+/// The topic that tells a fact. None if the story has a line for it, or if the ledger of volumes does.
+#[expect(clippy::wildcard_enum_match_arm, reason = "remarks only tell details")]
+fn topic(fact: &Fact) -> Option<Topic> {
+    match fact {
+        Fact::Infrastructure(_) => Some(Topic::Infrastructure),
+        Fact::Proxy(_) => Some(Topic::Proxies),
+        Fact::Standalone(_) => Some(Topic::Standalone),
+        Fact::Need(_) => Some(Topic::Needs),
+        Fact::OutOfMemory(_) | Fact::MemoryInUse(_) => Some(Topic::Memory),
+        _ => None,
     }
 }
 
@@ -89,8 +84,8 @@ pub(crate) fn remarks(recording: &Recording, locale: Locale) -> Vec<Remark> {
     remarks
 }
 
-fn events_of(wanted: Topic, recording: &Recording) -> Vec<EventRecord<'_>> {
-    recording.further_events().filter(|record| topic(record.fact) == Some(wanted)).collect()
+fn events_of(wanted: Topic, recording: &Recording) -> Vec<&FactRecord> {
+    recording.details().filter(|record| topic(&record.fact) == Some(wanted)).collect()
 }
 
 /// The warnings that say more than the obstacles and the lost data of incidents do, in order of time.
@@ -123,9 +118,9 @@ pub(crate) fn warnings_beside_obstacles(
 }
 
 /// True for an event that the clause of an obstacle tells in full.
-fn is_obstacle(event: Event<'_>) -> bool {
-    matches!(event, Event::TokenExpired { .. } | Event::LogTorn { .. })
-        || matches!(event, Event::OutOfMemory(kill) if kill.scope == OomScope::Container && !kill.is_child)
+fn is_obstacle(event: &Fact) -> bool {
+    matches!(event, Fact::Infrastructure(InfrastructureEvent::TokenExpired { .. } | InfrastructureEvent::LogTorn { .. }))
+        || matches!(event, Fact::OutOfMemory(kill) if kill.scope == OomScope::Container && !kill.is_child)
 }
 
 /// True for an event that an incident tells if the data stays lost, damaged or locked.

@@ -11,42 +11,38 @@ fn joined<'a>(services: impl IntoIterator<Item = &'a String>, stack: &str, separ
     services.into_iter().map(|name| key_in_stack(stack, name)).collect::<Vec<_>>().join(separator)
 }
 
-impl Site {
-    /// `Site blog.example: proxy -> app; needs db; needs the data of db.`
-    fn sentence(&self, stack: &str, locale: Locale) -> String {
-        let way = joined(self.proxy.iter().chain([&self.service]), stack, " -> ");
-        let mut needs = Vec::new();
-        for Need { services, is_assumed } in &self.needs {
-            let need = joined(services, stack, &format!(" {} ", say!(locale, "site-or")));
-            needs.push(if *is_assumed { say!(locale, "site-assumed", need) } else { need });
-        }
-        if !self.data.is_empty() {
-            let services = joined(&self.data, stack, &format!(" {} ", say!(locale, "site-and")));
-            needs.push(say!(locale, "site-data", services));
-        }
-        match needs.is_empty() {
-            true => say!(locale, "site-alone", name = self.name, way),
-            false => say!(locale, "site-with-needs", name = self.name, way, needs = needs.join(", ")),
-        }
+/// `Site blog.example: proxy -> app; needs db; needs the data of db.`
+fn site_sentence(site: &Site, stack: &str, locale: Locale) -> String {
+    let way = joined(site.proxy.iter().chain([&site.service]), stack, " -> ");
+    let mut needs = Vec::new();
+    for Need { services, is_assumed } in &site.needs {
+        let need = joined(services, stack, &format!(" {} ", say!(locale, "site-or")));
+        needs.push(if *is_assumed { say!(locale, "site-assumed", need) } else { need });
+    }
+    if !site.data.is_empty() {
+        let services = joined(&site.data, stack, &format!(" {} ", say!(locale, "site-and")));
+        needs.push(say!(locale, "site-data", services));
+    }
+    match needs.is_empty() {
+        true => say!(locale, "site-alone", name = site.name, way),
+        false => say!(locale, "site-with-needs", name = site.name, way, needs = needs.join(", ")),
     }
 }
 
-impl SiteList {
-    /// A sentence for each of the first `limit` sites, and one for the services that are left out. The services of `stack` lose
-    /// their prefix.
-    #[must_use]
-    pub fn sentences(&self, stack: &str, limit: usize, locale: Locale) -> Vec<String> {
-        if self.sites.is_empty() {
-            return vec![say!(locale, "site-none")];
-        }
-        let mut sentences: Vec<String> =
-            self.sites.iter().take(limit).map(|site| site.sentence(stack, locale)).collect();
-        if self.sites.len() > limit {
-            sentences.push(say!(locale, "site-more", count = self.sites.len() - limit));
-        }
-        if !self.left_out.is_empty() {
-            sentences.push(say!(locale, "site-left-out", services = joined(&self.left_out, stack, ", ")));
-        }
-        sentences.iter().map(|sentence| on_one_line(sentence)).collect()
+/// A sentence for each of the first `limit` sites, and one for the services that are left out. The services of `stack` lose
+/// their prefix.
+#[must_use]
+pub fn site_sentences(list: &SiteList, stack: &str, limit: usize, locale: Locale) -> Vec<String> {
+    if list.sites.is_empty() {
+        return vec![say!(locale, "site-none")];
     }
+    let mut sentences: Vec<String> =
+        list.sites.iter().take(limit).map(|site| site_sentence(site, stack, locale)).collect();
+    if list.sites.len() > limit {
+        sentences.push(say!(locale, "site-more", count = list.sites.len() - limit));
+    }
+    if !list.left_out.is_empty() {
+        sentences.push(say!(locale, "site-left-out", services = joined(&list.left_out, stack, ", ")));
+    }
+    sentences.iter().map(|sentence| on_one_line(sentence)).collect()
 }

@@ -12,7 +12,6 @@ mod narrator;
 mod reachability;
 
 use sim_core::Recording;
-use sim_core::record::events::Events;
 use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
 use sim_core::model::FactId;
 
@@ -122,7 +121,7 @@ fn groups(narrator: &Narrator<'_>, abridgement: &Abridgement) -> Vec<Group> {
     };
     let [narrowest, between @ .., widest] = WINDOWS_MS;
     // Wider windows would join the incidents of a long run.
-    let is_long = narrator.recording.setup().is_some_and(is_long_run);
+    let is_long = is_long_run(&narrator.recording.setup);
     if let Some(groups) = collect(narrowest, if is_long { usize::MAX } else { LINES_MAX }) {
         return groups;
     }

@@ -144,14 +144,14 @@ impl ClusterBuilder {
     /// Says what the program of an image needs from other services.
     #[must_use]
     pub fn needs(mut self, image: &str, needs: Needs) -> Self {
-        self.setup.extensions_mut().needs.insert(image.to_owned(), needs);
+        self.setup.needs.insert(image.to_owned(), needs);
         self
     }
 
     /// Says how much memory the program of an image uses.
     #[must_use]
     pub fn memory(mut self, image: &str, memory: MemoryUse) -> Self {
-        self.setup.extensions_mut().memory.insert(image.to_owned(), memory);
+        self.setup.memory.insert(image.to_owned(), memory);
         self
     }
 

@@ -11,13 +11,12 @@ use sim_core::record::Recorder;
 use stacks::Client;
 
 use super::{Cluster, Watcher, secs};
-use crate::docker::{self, CommandError, ParsedCommand, PastedText, ReplicaCount, Surroundings};
+use crate::docker::{self, CommandError, PastedText, ReplicaCount, Surroundings};
 use crate::prompt::{ClientHost, client_host};
 
 /// How long a client waits for its engine. A real one has no timeout.
 pub(crate) const ANSWER_TIMEOUT: SimDuration = secs(120);
 
-type Parse = fn(&str, &Surroundings<'_>) -> Result<ParsedCommand, CommandError>;
 
 /// A docker client with the files of the working directory.
 pub(super) fn local_client() -> Client<'static> {
@@ -143,15 +142,11 @@ impl Cluster {
         let mut printed = String::new();
         for command in &pasted.commands {
             docker::check_shell(&command.line)?;
-            let ParsedCommand { command: parsed, extended, .. } =
-                self.parse_with(&command.line, input, &local_client(), docker::parse_extended)?;
+            let parsed = self.parse_with(&command.line, input, &local_client())?;
             let hosts = &self.simulation.view().setup().hosts;
             let ClientHost { host, note } = client_host(command, &parsed, host, hosts)?;
             if let Some(note) = note {
                 self.stimulate(Stimulus::Note(note.into()));
-            }
-            if let Some(extended) = extended {
-                self.simulation.extend_command(CommandId(self.commands), extended);
             }
             let output = self.run_command(host, &command.line, parsed)?;
             printed.push_str(&output.stdout);
@@ -179,42 +174,26 @@ impl Cluster {
         input: Option<&str>,
         client: &Client<'_>,
     ) -> Result<DockerCommand, CommandFailure> {
-        let parse: Parse = |line, surroundings| docker::parse_simulated(line, surroundings).map(Into::into);
-        Ok(self.parse_with(line, input, client, parse)?.command)
+        Ok(self.parse_with(line, input, client)?)
     }
 
-    /// Like [`Cluster::parse_command_beside`], but also accepts commands for which [`DockerCommand`] has no variant.
-    ///
-    /// # Errors
-    /// If the line is not understood.
-    #[doc(hidden)]
-    pub fn parse_extended_beside(
-        &self,
-        line: &str,
-        input: Option<&str>,
-        client: &Client<'_>,
-    ) -> Result<ParsedCommand, CommandFailure> {
-        Ok(self.parse_with(line, input, client, docker::parse_extended)?)
-    }
-
-    /// Parses a line with `parse`, and refuses a command that would take the cluster beyond the limit on replicas.
+    /// Parses a line, and refuses a command that would take the cluster beyond the limit on replicas.
     pub(crate) fn parse_with(
         &self,
         line: &str,
         input: Option<&str>,
         client: &Client<'_>,
-        parse: Parse,
-    ) -> Result<ParsedCommand, CommandError> {
+    ) -> Result<DockerCommand, CommandError> {
         let setup = self.simulation.view().setup();
         let find_host = |text: &str| setup.host(text).or_else(|| self.host_at(text.parse().ok()?));
         let input_is_read = Cell::new(false);
         let surroundings = Surroundings::new(&find_host, client, input, &input_is_read);
-        let parsed = parse(line, &surroundings)?;
-        if matches!(parsed.command, DockerCommand::Service(_) | DockerCommand::Stack(_)) {
+        let parsed = docker::parse_command(line, &surroundings)?;
+        if matches!(parsed, DockerCommand::Service(_) | DockerCommand::Stack(_)) {
             let services = self.simulation.view().store().into_iter().flat_map(|store| store.services());
             let mut replicas =
                 ReplicaCount::with_services(setup.hosts.len(), services.map(|service| &*service.spec));
-            replicas.apply(&parsed.command).map_err(CommandError::from)?;
+            replicas.apply(&parsed).map_err(CommandError::from)?;
         }
         Ok(parsed)
     }
@@ -227,14 +206,6 @@ impl Cluster {
         id
     }
 
-    /// Like [`Cluster::send_command`], for the result of [`Cluster::parse_extended_beside`].
-    #[doc(hidden)]
-    pub fn send_parsed(&mut self, host: Option<HostId>, line: &str, parsed: ParsedCommand) -> CommandId {
-        if let Some(extended) = parsed.extended {
-            self.simulation.extend_command(CommandId(self.commands), extended);
-        }
-        self.send_command(host, line, parsed.command)
-    }
 
     /// Lets a client send a valid command now, as an entry of the timeline would.
     pub(crate) fn enter_command(&mut self, line: &str, watcher: &mut dyn Watcher) {
@@ -243,14 +214,11 @@ impl Cluster {
         self.enter(Stimulus::Commands { host: None, commands }, watcher);
     }
 
-    /// Gives a command its id, and the flags of its line for which it has no fields.
+    /// Gives a command its id, and the address that its host is to adopt.
     pub(super) fn next_command(&mut self, line: &str, command: DockerCommand) -> ClientCommand {
         let id = CommandId(self.commands);
         self.commands += 1;
-        if let Some(flags) = docker::init_networking(line, &command) {
-            self.simulation.add_init_networking(id, flags);
-        }
-        ClientCommand { id, line: line.into(), command: Arc::new(command) }
+        ClientCommand { adopts_address: self.adopted_address.take(), ..ClientCommand::new(id, line, command) }
     }
 
     /// The answer to a command that was sent at this time, if it has come. The cluster must keep its facts.

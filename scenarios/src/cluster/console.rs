@@ -2,10 +2,8 @@
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
-use sim_core::model::{FaultKind, CommandId, Fact, FailureDetail, HostId, Service, TrafficId};
-use sim_core::compat::setup::end_in;
-use sim_core::compat::notes::fault_of;
-use sim_core::model::setup::{ErrorRate, Extensions, TimelineEntry, Traffic};
+use sim_core::model::{Fault, CommandId, Fact, FailureDetail, HostId, Service, TrafficId, Setup};
+use sim_core::model::setup::{ErrorRate, TimelineEntry, Traffic};
 use sim_core::progress::ServiceProgress;
 
 use super::{Cluster, SimTime};
@@ -28,7 +26,7 @@ impl Cluster {
     /// that must be in no swarm.
     #[doc(hidden)]
     pub fn adopt_address(&mut self, address: Ipv4Addr) {
-        self.simulation.adopt_address(CommandId(self.commands), address);
+        self.adopted_address = Some(address);
     }
 
     /// The waits for services of a command's client so far. The last one has no end if the client still waits.
@@ -38,12 +36,11 @@ impl Cluster {
     }
 
     /// Ends the latest fault like this one, and no other.
-    pub(crate) fn end_fault(&mut self, fault: &FaultKind) {
+    pub(crate) fn end_fault(&mut self, fault: &Fault) {
         let setup = self.simulation.view().setup();
-        let is_same =
-            |entry: &TimelineEntry| fault_of(&entry.stimulus, setup.extensions()).as_ref() == Some(fault);
+        let is_same = |entry: &TimelineEntry| entry.stimulus.fault() == Some(fault);
         let entry_index = setup.timeline.iter().rposition(is_same).expect("the fault has begun");
-        if let Some(end) = end_in(&mut self.simulation, entry_index) {
+        if let Some(end) = Stimulus::end_of(entry_index, fault) {
             self.stimulate(end);
         }
     }
@@ -66,16 +63,16 @@ impl Cluster {
     }
 
     /// Reads a traffic source, as a timeline has it between the braces after `traffic:`, and starts nothing.
-    pub(crate) fn read_traffic(&self, text: &str) -> Result<(Traffic, Extensions), ScenarioErrors> {
+    pub(crate) fn read_traffic(&self, text: &str) -> Result<(Traffic, Setup), ScenarioErrors> {
         let setup = self.simulation.view().setup();
         resolve::traffic(text, setup, self.objects(), |name, sender| self.service_called(name, sender))
     }
 
     /// Starts a traffic source that is written as for [`Cluster::read_traffic`].
     pub(crate) fn start_traffic(&mut self, text: &str) -> Result<TrafficId, ScenarioErrors> {
-        let (traffic, mut extensions) = self.read_traffic(text)?;
-        let url = extensions.urls.remove(&traffic.name);
-        let network = extensions.clients.remove(&traffic.name);
+        let (traffic, mut described) = self.read_traffic(text)?;
+        let url = described.urls.remove(&traffic.name);
+        let network = described.client_networks.remove(&traffic.name);
         self.simulation.describe_traffic(&traffic.name, url, network);
         Ok(self.traffic(traffic))
     }

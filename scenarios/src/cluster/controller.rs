@@ -11,7 +11,7 @@ use stacks::Client;
 
 use super::closure::Closure;
 use super::{Cluster, CommandFailure, Watcher, millis};
-use crate::docker::{self, ParsedCommand, PastedText};
+use crate::docker::{self, PastedText};
 use crate::edit::yaml;
 use crate::resolve::selected;
 
@@ -216,11 +216,7 @@ impl Cluster {
 
     pub(super) fn prepare(&mut self, line: &str) -> Result<ClientCommand, CommandFailure> {
         docker::check_shell(line)?;
-        let ParsedCommand { command, extended, .. } =
-            self.parse_with(line, None, &Client::without_files(), docker::parse_extended)?;
-        if let Some(extended) = extended {
-            self.simulation.extend_command(CommandId(self.commands), extended);
-        }
+        let command = self.parse_with(line, None, &Client::without_files())?;
         Ok(self.next_command(line, command))
     }
 

@@ -1,9 +1,6 @@
 //! Faults in a running cluster. Methods that name a host panic if the cluster has none of that name.
-use std::sync::Arc;
 
-use sim_core::model::{FaultKind, ExtendedFault, Fault, LogOnFullDisk, Place};
-use sim_core::compat::setup::{end_in, fault_in};
-use sim_core::compat::faults::plain_fault;
+use sim_core::model::{Fault, LogOnFullDisk, Place};
 use sim_core::kernel::SimDuration;
 use sim_core::model::setup::Stimulus;
 
@@ -51,20 +48,15 @@ impl Cluster {
     /// The disk of the host has no space left until [`Cluster::free_disk`].
     pub fn fill_disk(&mut self, host: &str) {
         let hosts = vec![self.host(host)];
-        self.inject_extended(ExtendedFault::DiskFull { hosts, log: LogOnFullDisk::default() });
+        self.inject(Fault::DiskFull { hosts, log: LogOnFullDisk::default() });
     }
 
     /// The disk of the host has space again.
     pub fn free_disk(&mut self, host: &str) {
         let hosts = vec![self.host(host)];
-        self.inject_extended(ExtendedFault::FreeDisk { hosts });
+        self.inject(Fault::FreeDisk { hosts });
     }
 
-    /// An extended fault or repair by the ids of hosts, now.
-    pub fn inject_extended(&mut self, fault: ExtendedFault) {
-        let (stimulus, _) = self.simulation.add_fault(fault);
-        self.stimulate(stimulus);
-    }
 
     /// Partitions two hosts: no messages pass between them until [`Cluster::heal`]. The second can be `all`, for all others.
     pub fn cut(&mut self, host: &str, other: &str) {
@@ -108,16 +100,11 @@ impl Cluster {
         self.fault_after(SimDuration::ZERO, text)
     }
 
-    /// Reads a text as [`Cluster::fault`] does, and applies nothing. Returns its faults, without the extended ones.
+    /// Reads a text as [`Cluster::fault`] does, and applies nothing. Returns its faults.
     ///
     /// # Errors
     /// If the text is wrong.
     pub fn parse_fault(&self, text: &str) -> Result<Vec<Fault>, ScenarioErrors> {
-        Ok(self.faults_in(text)?.into_iter().filter_map(plain_fault).collect())
-    }
-
-    /// Like [`Cluster::parse_fault`], including the extended faults.
-    pub(crate) fn faults_in(&self, text: &str) -> Result<Vec<FaultKind>, ScenarioErrors> {
         Ok(self.read_fault(text)?.faults)
     }
 
@@ -148,10 +135,9 @@ impl Cluster {
             self.read_fault(&pairs.join(", ")).expect("the fault is valid");
         let mut repairs = Vec::new();
         for fault in faults {
-            let beginning = fault_in(&mut self.simulation, fault);
-            let entry_index =
-                self.watched(watcher, |simulation, observer| simulation.stimulate(beginning, observer));
-            repairs.extend(lasts.and_then(|_| end_in(&mut self.simulation, entry_index)));
+            let beginning = Stimulus::from(fault.clone());
+            let entry_index = self.watched(watcher, |simulation, observer| simulation.stimulate(beginning, observer));
+            repairs.extend(lasts.and_then(|_| Stimulus::end_of(entry_index, &fault)));
         }
         lasts.map(|lasts| (lasts, repairs))
     }
@@ -160,14 +146,13 @@ impl Cluster {
     pub(crate) fn schedule_faults(
         &mut self,
         span: SimDuration,
-        faults: Vec<FaultKind>,
+        faults: Vec<Fault>,
         lasts: Option<SimDuration>,
     ) {
         for fault in faults {
-            let beginning = fault_in(&mut self.simulation, fault);
-            let entry_index = self.schedule(span, beginning);
+            let entry_index = self.schedule(span, fault.clone().into());
             if let Some(lasts) = lasts
-                && let Some(end) = end_in(&mut self.simulation, entry_index)
+                && let Some(end) = Stimulus::end_of(entry_index, &fault)
             {
                 self.schedule(span + lasts, end);
             }
@@ -176,11 +161,11 @@ impl Cluster {
 
     /// Any fault or repair by the ids of hosts, now.
     pub fn inject(&mut self, fault: Fault) {
-        self.stimulate(Stimulus::Fault(Arc::new(fault)));
+        self.stimulate(fault.into());
     }
 
     /// Like [`Cluster::inject`], after `span` has passed.
     pub fn inject_after(&mut self, span: SimDuration, fault: Fault) {
-        self.schedule(span, Stimulus::Fault(Arc::new(fault)));
+        self.schedule(span, fault.into());
     }
 }

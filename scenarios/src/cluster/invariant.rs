@@ -260,14 +260,15 @@ impl Cluster {
 
     /// The chains of causes of some facts, or of the one before if there are none.
     fn causes(&self, Range { start: first, end }: Range<usize>) -> String {
-        let Some(last) = end.checked_sub(1) else {
+        let is_told = |record: &&FactRecord| !record.fact.is_detail();
+        let Some(last) = self.facts()[..end].iter().rposition(|record| is_told(&record)) else {
             return "There is no chain of causes, because the cluster keeps no facts.\n".to_owned();
         };
         self.report(|run| {
-            let facts = &run.recording.facts[first.min(last)..end];
+            let facts: Vec<&FactRecord> = run.recording.facts[first.min(last)..end].iter().filter(is_told).collect();
             let causes: SortedSet<FactId> = facts.iter().map(|record| record.cause).collect();
             let effects =
-                facts.iter().filter(|record| record.id == FactId::START || !causes.contains(&record.id));
+                facts.into_iter().filter(|record| record.id == FactId::START || !causes.contains(&record.id));
             // One chain for each command or fault comes before further chains of the same one.
             let mut roots = SortedSet::new();
             let root_of = |record: &FactRecord| run.recording.causes(record.id).last().map(|root| root.id);

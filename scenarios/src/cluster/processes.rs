@@ -13,6 +13,7 @@ pub use self::access::EngineAccess;
 use self::hosted::{Context, Hosted};
 use super::{Cluster, Watcher};
 use crate::controllers::DeclaredController;
+use crate::Scenario;
 
 /// The exit codes with which a shell says that it cannot run a command.
 const CANNOT_RUN: [i32; 2] = [126, 127];
@@ -42,11 +43,11 @@ impl Processes {
 impl Cluster {
     /// Starts a process for each declared controller that has a program. The cluster must be at time zero, and keep its facts.
     #[doc(hidden)]
-    pub fn start_processes(&mut self) {
+    pub fn start_processes(&mut self, scenario: &Scenario) {
         let setup = self.simulation.view().setup();
         let (mut running, mut logs) = (Vec::new(), Vec::new());
-        for declared in DeclaredController::all(setup) {
-            let program = seam::programs(setup).iter().find(|(name, _)| *name == declared.name);
+        for declared in &scenario.controllers {
+            let program = scenario.programs.iter().find(|(name, _)| *name == declared.name);
             let Some((name, seam::SharedProgram(program))) = program else { continue };
             let host = setup.hosts[declared.host].name.clone();
             let mut log = ControllerLog { name: name.clone(), host, ..ControllerLog::default() };

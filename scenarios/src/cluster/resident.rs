@@ -4,13 +4,14 @@ use serde_json::{Value, json};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::Setup;
 
-use super::processes::seam::{SharedProgram, bind_programs};
+use super::processes::seam::SharedProgram;
 use super::{Harness, RunFailure};
 use crate::controllers::DeclaredController;
 use crate::declared::POLICY_SUBJECT;
 use crate::edit::{self, yaml};
 use crate::error::Location;
 use crate::fault_plan::takes_scripts;
+use crate::Scenario;
 
 /// A controller that runs as a process on a host, for [`Harness::process`]. `swarm_sim::controller::from_fn` makes one.
 #[derive(Clone, Debug)]
@@ -50,7 +51,7 @@ impl Controller {
         let host = setup
             .host(host)
             .ok_or_else(|| format!("the controller {name} is on {host}, which is no host"))?;
-        if !takes_scripts(setup) || setup.extensions().shell.is_some() {
+        if !takes_scripts(setup) || setup.shell.is_some() {
             return Err(format!(
                 "the controller {name} cannot be combined with a script, `failures`, `leader` or fast-forward"
             ));
@@ -87,13 +88,13 @@ impl Harness {
         !self.processes.is_empty()
     }
 
-    /// Gives a set-up the programs of this harness, and the declarations that it lacks.
+    /// Gives a scenario the programs of this harness, and the declarations that it lacks.
     ///
     /// # Errors
     /// If a controller has no program, or no host.
     #[doc(hidden)]
-    pub fn bind(&self, setup: &mut Setup) -> Result<(), RunFailure> {
-        let mut declared = DeclaredController::all(setup).to_vec();
+    pub fn bind(&self, scenario: &mut Scenario) -> Result<(), RunFailure> {
+        let Scenario { setup, controllers: declared, programs, .. } = scenario;
         if let Some(DeclaredController { name, at, .. }) =
             declared.iter().find(|wanted| self.processes.iter().all(|given| given.name != wanted.name))
         {
@@ -110,11 +111,7 @@ impl Harness {
                 declared.push(controller.declaration(setup).map_err(RunFailure::Controller)?);
             }
         }
-        DeclaredController::store_in(declared, setup);
-        bind_programs(
-            setup,
-            self.processes.iter().map(|given| (given.name.clone(), given.program.clone())).collect(),
-        );
+        *programs = self.processes.iter().map(|given| (given.name.clone(), given.program.clone())).collect();
         Ok(())
     }
 

@@ -5,62 +5,53 @@ use std::f64::consts::TAU;
 
 use sim_core::kernel::{SimDuration, Stream};
 
+use super::Distribution;
+
 /// Longer times are cut to this. It is beyond the end of every run, and two of them fit into a time.
 const SECONDS_MAX: f64 = 4e9;
 
-/// A distribution of times. Its parameters are in seconds.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Distribution {
-    Fixed(f64),
-    Uniform { min: f64, max: f64 },
-    Exponential { mean: f64 },
-    Weibull { mean: f64, shape: f64 },
-    LogNormal { median: f64, sigma: f64 },
+
+/// A time in whole seconds, and at least one.
+pub(super) fn draw(distribution: Distribution, stream: &mut Stream) -> SimDuration {
+    let uniform = uniform(stream);
+    whole_seconds(match distribution {
+        Distribution::Fixed(seconds) => seconds,
+        Distribution::Uniform { min, max } => min + (max - min) * uniform,
+        Distribution::Exponential { mean } => mean * -libm::log(uniform),
+        Distribution::Weibull { mean, shape } => {
+            let scale = mean / libm::tgamma(1.0 + 1.0 / shape);
+            scale * libm::pow(-libm::log(uniform), 1.0 / shape)
+        }
+        Distribution::LogNormal { median, sigma } => {
+            // The Box-Muller transform.
+            let normal = libm::sqrt(-2.0 * libm::log(uniform)) * libm::cos(TAU * self::uniform(stream));
+            median * libm::exp(sigma * normal)
+        }
+    })
 }
 
-impl Distribution {
-    /// A time in whole seconds, and at least one.
-    pub(super) fn draw(self, stream: &mut Stream) -> SimDuration {
-        let uniform = uniform(stream);
-        whole_seconds(match self {
-            Distribution::Fixed(seconds) => seconds,
-            Distribution::Uniform { min, max } => min + (max - min) * uniform,
-            Distribution::Exponential { mean } => mean * -libm::log(uniform),
-            Distribution::Weibull { mean, shape } => {
-                let scale = mean / libm::tgamma(1.0 + 1.0 / shape);
-                scale * libm::pow(-libm::log(uniform), 1.0 / shape)
-            }
-            Distribution::LogNormal { median, sigma } => {
-                // The Box-Muller transform.
-                let normal = libm::sqrt(-2.0 * libm::log(uniform)) * libm::cos(TAU * self::uniform(stream));
-                median * libm::exp(sigma * normal)
-            }
-        })
-    }
-
-    /// The time from a random instant to the next failure, for a target that has been in use for long.
-    ///
-    /// If all targets were new at time zero, those with a fixed or narrow distribution would fail together. A random instant
-    /// lies in an interval with a probability that is proportional to its length, and anywhere in it.
-    pub(super) fn draw_first(self, stream: &mut Stream) -> SimDuration {
-        let seconds = |time: SimDuration| time.as_secs() as f64;
-        let interval = match self {
-            Distribution::Exponential { .. } => return self.draw(stream),
-            Distribution::Fixed(seconds) => seconds,
-            Distribution::Uniform { min, max } => {
-                libm::sqrt(min * min + (max * max - min * min) * uniform(stream))
-            }
-            Distribution::Weibull { mean, shape } => {
-                let scale = mean / libm::tgamma(1.0 + 1.0 / shape);
-                scale * libm::pow(gamma(1.0 + 1.0 / shape, stream), 1.0 / shape)
-            }
-            Distribution::LogNormal { median, sigma } => {
-                let median = median * libm::exp(sigma * sigma);
-                seconds(Distribution::LogNormal { median, sigma }.draw(stream))
-            }
-        };
-        whole_seconds(interval * uniform(stream))
-    }
+/// The time from a random instant to the next failure, for a target that has been in use for long.
+///
+/// If all targets were new at time zero, those with a fixed or narrow distribution would fail together. A random instant
+/// lies in an interval with a probability that is proportional to its length, and anywhere in it.
+pub(super) fn draw_first(distribution: Distribution, stream: &mut Stream) -> SimDuration {
+    let seconds = |time: SimDuration| time.as_secs() as f64;
+    let interval = match distribution {
+        Distribution::Exponential { .. } => return draw(distribution, stream),
+        Distribution::Fixed(seconds) => seconds,
+        Distribution::Uniform { min, max } => {
+            libm::sqrt(min * min + (max * max - min * min) * uniform(stream))
+        }
+        Distribution::Weibull { mean, shape } => {
+            let scale = mean / libm::tgamma(1.0 + 1.0 / shape);
+            scale * libm::pow(gamma(1.0 + 1.0 / shape, stream), 1.0 / shape)
+        }
+        Distribution::LogNormal { median, sigma } => {
+            let median = median * libm::exp(sigma * sigma);
+            seconds(draw(Distribution::LogNormal { median, sigma }, stream))
+        }
+    };
+    whole_seconds(interval * uniform(stream))
 }
 
 fn whole_seconds(seconds: f64) -> SimDuration {

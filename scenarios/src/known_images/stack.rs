@@ -113,7 +113,7 @@ pub fn entries(services: &[ServiceSpec]) -> Map<String, Value> {
 #[must_use]
 pub fn entries_for(setup: &Setup, services: &[ServiceSpec]) -> Map<String, Value> {
     let mut entries = entries(services);
-    if !setup.extensions().evaluates_checks {
+    if !setup.evaluates_checks {
         return entries;
     }
     for (reference, users) in by_reference(services) {

@@ -30,7 +30,7 @@ pub fn with_update_and_loss(first: &Scenario) -> Scenario {
     for tie_seed in 1..=OTHER_TIES {
         let mut variant = first.clone();
         variant.setup.settings.ties = Ties::Seeded;
-        variant.setup.extensions_mut().tie_seed = tie_seed;
+        variant.setup.tie_seed = tie_seed;
         let (candidate, hits_service) = extended(&variant);
         if hits_service {
             return candidate;
@@ -74,7 +74,7 @@ fn extended(first: &Scenario) -> (Scenario, bool) {
     prolong_traffic(setup);
     let mut settings = Settings::of(setup);
     settings.loses_counterpart = true;
-    settings.override_in(setup);
+    setup.changed_kubernetes = Some(settings);
     (scenario, hits_service)
 }
 

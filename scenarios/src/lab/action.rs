@@ -3,9 +3,8 @@ use std::net::Ipv4Addr;
 
 use serde_json::{Value, json};
 use sim_core::kernel::SimTime;
-use sim_core::model::{CommandId, HostId, Setup, TrafficId};
+use sim_core::model::{CommandId, HostId, Setup, TrafficId, DockerCommand};
 
-use crate::docker::ParsedCommand;
 use crate::{Cluster, edit};
 
 /// A cluster that a shell works on. Its owner decides how time passes in it, and may keep the actions.
@@ -51,7 +50,7 @@ pub(super) struct DockerAction {
     pub(super) host: HostId,
     /// The words after `docker`.
     pub(super) line: String,
-    pub(super) command: ParsedCommand,
+    pub(super) command: DockerCommand,
     /// The address that the host adopts first.
     pub(super) address: Option<Ipv4Addr>,
     /// The line and the input that mean the same in a `docker` entry, which has neither the files nor the variables of the
@@ -89,11 +88,11 @@ impl Action {
                     cluster.adopt_address(address);
                 }
                 performed.command =
-                    Some(cluster.send_parsed(Some(docker.host), &docker.line, docker.command.clone()));
+                    Some(cluster.send_command(Some(docker.host), &docker.line, docker.command.clone()));
             }
             ActionKind::Fault(text) => cluster.fault(text).expect(CHECKED),
             ActionKind::EndOfFault(text) => {
-                cluster.faults_in(text).expect(CHECKED).iter().for_each(|fault| cluster.end_fault(fault));
+                cluster.parse_fault(text).expect(CHECKED).iter().for_each(|fault| cluster.end_fault(fault));
             }
             ActionKind::Traffic(text) => {
                 performed.traffic = Some(cluster.start_traffic(text).expect(CHECKED))

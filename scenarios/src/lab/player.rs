@@ -80,7 +80,7 @@ impl Player {
 
     /// A player that has played the scripts of a set-up again, with any seed. `None` if it has none.
     pub(crate) fn repeating(setup: &Setup, seed: u64, wording: Wording) -> Option<Self> {
-        let mut source = setup.extensions().shell.as_ref()?.source.clone();
+        let mut source = setup.shell.as_ref()?.source.clone();
         let base = without_scripts(setup, &source);
         source.seed = seed;
         let mut player = Player::at_start(base, source, wording);
@@ -257,7 +257,7 @@ impl Player {
         session.container = self.shell.container();
         session.source.entries =
             (0..order.len()).filter(|place| order[*place] >= self.base.timeline.len()).collect();
-        setup.extensions_mut().shell = Some(Arc::new(session));
+        setup.shell = Some(Arc::new(session));
         setup
     }
 }
@@ -269,23 +269,13 @@ fn as_folder(path: &str) -> String {
 
 /// A set-up as it was before its scripts were played, but with the hosts that they added.
 fn without_scripts(setup: &Setup, source: &ScriptSource) -> Setup {
-    let is_added = |index: &usize| source.entries.binary_search(index).is_ok();
-    let (added, original): (Vec<usize>, Vec<usize>) = (0..setup.timeline.len()).partition(is_added);
-    let mut base = Setup { timeline: selected(&setup.timeline, &original), ..setup.clone() };
-    let traffic = base.traffic.split_off(source.first_traffic.min(base.traffic.len()));
-    let extensions = base.extensions_mut();
-    extensions.shell = None;
-    for source in traffic {
-        extensions.urls.remove(&source.name);
-        extensions.clients.remove(&source.name);
-    }
-    for index in added {
-        let Stimulus::Commands { commands, .. } = &setup.timeline[index].stimulus else { continue };
-        for command in commands {
-            extensions.commands.remove(&command.id);
-            extensions.init_networking.remove(&command.id);
-            extensions.adopted_addresses.remove(&command.id);
-        }
+    let is_original = |index: &usize| source.entries.binary_search(index).is_err();
+    let original: Vec<usize> = (0..setup.timeline.len()).filter(is_original).collect();
+    let mut base = Setup { timeline: selected(&setup.timeline, &original), shell: None, ..setup.clone() };
+
+    for source in base.traffic.split_off(source.first_traffic.min(base.traffic.len())) {
+        base.urls.remove(&source.name);
+        base.client_networks.remove(&source.name);
     }
     base
 }

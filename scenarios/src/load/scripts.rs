@@ -2,7 +2,6 @@
 use std::sync::Arc;
 
 use reports::locale::Locale;
-use sim_core::compat::notes::fault_of;
 use sim_core::model::setup::{Exchange, Printed, Stimulus};
 use sim_core::model::{HostId, ObjectId, Setup};
 use stacks::Client;
@@ -44,10 +43,10 @@ pub(super) fn resolve_and_play(
     }
     let mut setup = Setup { until: second.scenario.setup.until, ..player.setup() };
     if let Some(settings) = player.shell.kubernetes {
-        kubernetes::with_flags(settings, source, &options.sets).override_in(&mut setup);
+        setup.changed_kubernetes = Some(kubernetes::with_flags(settings, source, &options.sets));
     }
-    declared_with_scripts(&second, &player, source).store_in(&mut setup);
-    Ok(Scenario { setup, ..second.scenario })
+    let declared = Arc::new(declared_with_scripts(&second, &player, source));
+    Ok(Scenario { setup, declared, ..second.scenario })
 }
 
 /// The inputs of a file, with the lines that the shell has played and the parameters that they have not found.
@@ -56,7 +55,7 @@ fn declared_with_scripts(
     player: &Player,
     source: &SourceText<'_>,
 ) -> Declared {
-    let mut declared = Declared::of(&scenario.setup).cloned().unwrap_or_default();
+    let mut declared = Declared::clone(&scenario.declared);
     let first_line =
         |entry: &ScriptEntry| if entry.is_block { source.row(&entry.at, 0).line } else { entry.at.line };
     let first_lines: Vec<usize> = scripts.iter().map(first_line).collect();
@@ -82,7 +81,6 @@ fn declared_with_scripts(
 
 /// Declares the commands, faults and traffic sources of one exchange of the shell, which is written on `line`.
 fn declare_entries(declared: &mut Declared, player: &Player, exchange: usize, line: usize) {
-    let extensions = player.cluster().simulation().view().setup().extensions();
     let expects_effect = false;
     for entry in &player.timeline()[player.entries[exchange].clone()] {
         if let Stimulus::Commands { commands, .. } = &entry.stimulus {
@@ -91,7 +89,7 @@ fn declare_entries(declared: &mut Declared, player: &Player, exchange: usize, li
             }
         } else if let Stimulus::Traffic(source) = entry.stimulus {
             declared.traffic.insert(source.index(), DeclaredTraffic { line, table: None, expects_effect });
-        } else if let Some(fault) = fault_of(&entry.stimulus, extensions) {
+        } else if let Some(fault) = entry.stimulus.fault().cloned() {
             let position = YamlPosition { line, ..YamlPosition::default() };
             declared.faults.push(DeclaredFault {
                 position,
@@ -109,7 +107,7 @@ pub(crate) fn played_with(mut setup: Arc<Setup>, seed: u64) -> Arc<Setup> {
     if generated::is_stale(&setup, seed) {
         generated::generate(Arc::make_mut(&mut setup), seed);
     }
-    let fits = setup.extensions().shell.as_ref().is_none_or(|session| session.source.seed == seed);
+    let fits = setup.shell.as_ref().is_none_or(|session| session.source.seed == seed);
     if fits {
         return setup;
     }

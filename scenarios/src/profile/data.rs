@@ -17,7 +17,7 @@ pub fn data_of(spec: &ServiceSpec, setup: &Setup) -> Trait<Data> {
     let container = &spec.task.container;
     let known = known_images::of_reference(&container.image);
     let image_has_data =
-        setup.extensions().data_of(&container.image).is_some_and(|data| !data.paths.is_empty())
+        setup.data_of(&container.image).is_some_and(|data| !data.paths.is_empty())
             || known.is_some_and(|known| known.keeps_data(spec));
     // A task such as `db-init` only uses the client in the image of a database.
     let is_declared = image_has_data && (setup_word(spec).is_none() || runs_known_program(spec));

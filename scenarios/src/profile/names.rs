@@ -222,7 +222,7 @@ pub(super) fn runs_known_program(spec: &ServiceSpec) -> bool {
 
 /// The proxy that a service runs, if it reads the labels of services.
 pub fn label_proxy<'a>(spec: &ServiceSpec, setup: &'a Setup) -> Option<&'a ProxySetup> {
-    setup.extensions().proxy_of(&spec.task.container.image).filter(|proxy| proxy.kind.reads_labels())
+    setup.proxy_of(&spec.task.container.image).filter(|proxy| proxy.kind.reads_labels())
 }
 
 /// True for a service that is known to be nothing but a reverse proxy. It has no schema, even if it keeps certificates.
@@ -237,7 +237,7 @@ pub(crate) fn is_front(spec: &ServiceSpec, setup: &Setup) -> bool {
     let image = &spec.task.container.image;
     let last_words =
         [image_name(image), name_in_stack(spec)].map(|name| words(name).next_back().unwrap_or_default());
-    setup.extensions().proxy_of(image).is_some() || last_words.iter().any(|word| is_among(word, &PROXY_WORDS))
+    setup.proxy_of(image).is_some() || last_words.iter().any(|word| is_among(word, &PROXY_WORDS))
 }
 
 /// True if a service mounts the socket of its engine.

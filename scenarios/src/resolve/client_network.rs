@@ -13,7 +13,7 @@ const ADDRESSES_MAX: u64 = crate::limits::CLIENTS.max;
 const KERNELS: &[(&str, SynRetransmission)] =
     &[("linux-6.1", SynRetransmission::Exponential), ("linux-6.12", SynRetransmission::Linear)];
 
-/// Reads the keys of a traffic source into the extensions.
+/// Reads the keys of a traffic source into the set-up.
 pub(super) fn of_source(
     reader: &mut Reader<'_>,
     name: &str,
@@ -34,7 +34,7 @@ pub(super) fn of_source(
     keep(reader, name, network);
 }
 
-/// Reads the keys of a call into the extensions.
+/// Reads the keys of a call into the set-up.
 pub(super) fn of_call(reader: &mut Reader<'_>, name: &str, file: &CallFile, protocol: TransportProtocol) {
     let mut network = with_retransmission(reader, &file.retransmission, protocol);
     network.backoff = backoff(reader, file.backoff.as_ref(), file.retries.is_some());
@@ -102,6 +102,6 @@ fn allowed<T>(
 
 fn keep(reader: &mut Reader<'_>, name: &str, network: ClientNetwork) {
     if network != ClientNetwork::default() {
-        reader.extensions.clients.insert(name.to_owned(), network);
+        reader.setup.client_networks.insert(name.to_owned(), network);
     }
 }

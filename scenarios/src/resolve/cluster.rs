@@ -39,7 +39,7 @@ pub(super) fn resolve(
     settings: &Settings,
 ) -> ResolvedCluster {
     let ClusterFile { start, managers, workers, links, shared_folders, .. } = &file.value;
-    reader.extensions.shared_folders =
+    reader.setup.shared_folders =
         super::data::folders(reader, shared_folders.as_ref(), "shared_folders");
     let words = [("settled", Start::Settled), ("empty", Start::Empty), ("off", Start::Off)];
     let start = reader.given(start, "start", word("start state", &words));
@@ -173,7 +173,7 @@ impl ResolvedCluster {
                     "leave out `down`",
                 );
             }
-            reader.extensions.initial_state.down.insert(HostId::from_index(self.hosts.len()));
+            reader.setup.initial_state.down.insert(HostId::from_index(self.hosts.len()));
         }
         if let Some(restore) = &file.live_restore
             && reader.given(restore, "live_restore", Reader::boolean) == Some(true)
@@ -289,7 +289,7 @@ impl ResolvedCluster {
             reader.fail(at, Problem::Contradiction("the cluster has no manager"), help);
         } else if managers > 0
             && self.hosts.iter().all(|(id, host)| {
-                host.part != SwarmPart::Manager || reader.extensions.initial_state.down.contains(&id)
+                host.part != SwarmPart::Manager || reader.setup.initial_state.down.contains(&id)
             })
         {
             reader.fail(

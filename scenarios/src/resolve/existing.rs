@@ -81,7 +81,7 @@ impl UniqueNames {
     }
 }
 
-/// Returns the networks under `networks`, and puts the one under `ingress` into the extensions.
+/// Returns the networks under `networks`, and puts the one under `ingress` into the set-up.
 fn read_networks(reader: &mut Reader<'_>, file: &ClusterFile) -> Vec<NetworkSpec> {
     let mut names = UniqueNames(["bridge", "host"].map(str::to_owned).into());
     match &file.ingress {
@@ -89,7 +89,7 @@ fn read_networks(reader: &mut Reader<'_>, file: &ClusterFile) -> Vec<NetworkSpec
             names.0.insert(INGRESS.to_owned());
         }
         Some(YamlNode { value: YamlValue::Text(text), .. }) if text == "none" => {
-            reader.extensions.initial_state.ingress = InitialIngress::Absent;
+            reader.setup.initial_state.ingress = InitialIngress::Absent;
         }
         Some(node) => {
             if let Some(mut network) = read_network(reader, node, "ingress") {
@@ -106,7 +106,7 @@ fn read_networks(reader: &mut Reader<'_>, file: &ClusterFile) -> Vec<NetworkSpec
                     );
                 }
                 names.add(&network.annotations.name, at, reader);
-                reader.extensions.initial_state.ingress = InitialIngress::Custom(Box::new(network));
+                reader.setup.initial_state.ingress = InitialIngress::Custom(Box::new(network));
             }
         }
     }
@@ -225,9 +225,9 @@ fn read_service(
     for (index, failure) in failures.iter().enumerate() {
         let failure = reader
             .within(format!("failures/{index}"), |reader| read_failure(reader, failure, &cluster.names));
-        reader.extensions.initial_state.failures.entry(name.clone()).or_default().extend(failure);
+        reader.setup.initial_state.failures.entry(name.clone()).or_default().extend(failure);
     }
-    let down = &reader.extensions.initial_state.down;
+    let down = &reader.setup.initial_state.down;
     if service.tasks.iter().any(|task| {
         (TaskState::Assigned..=TaskState::Running).contains(&task.state) && down.contains(&task.host)
     }) {
@@ -275,7 +275,7 @@ fn read_task(
     let flags = reader.each(flags.iter().flat_map(TextOrList::texts), "flags", word("flag", &all));
     if desired.is_some() || !flags.is_empty() {
         reader
-            .extensions
+            .setup
             .initial_state
             .tasks
             .insert((spec.annotations.name.clone(), index), InitialTask { desired, flags });

@@ -19,9 +19,7 @@ use super::reader::{HERE, Read, Reader, number, word};
 use super::timeline::ResolvedTimeline;
 use crate::Expectation;
 use crate::error::{Location, Problem};
-use crate::expect::{
-    Bounds, ContainerCount, DataCondition, ExpectationSubject, ExtendedCondition, Objective, When,
-};
+use crate::expect::{Bounds, ContainerCount, DataCondition, ExpectationSubject, Objective, When, ClusterCondition, NodeCondition, ServiceCondition, TrafficCondition};
 use crate::file::{self, ExpectationFile, NumberOrBounds, TextOrTable};
 use crate::yaml::Spanned;
 
@@ -36,7 +34,7 @@ pub(super) fn resolve(
         reader.within(format!("expect/{index}"), |reader| {
             let at = reader.place(file.at, HERE);
             let (file, names) = (&file.value, &cluster.names);
-            ExpectationReader { reader, file, names, timeline, sites, at, objectives: Vec::new() }.resolve()
+            ExpectationReader { reader, file, names, timeline, sites, at, site: None, objectives: Vec::new() }.resolve()
         })
     };
     files.iter().enumerate().filter_map(read).collect()
@@ -50,6 +48,8 @@ struct ExpectationReader<'a, 's> {
     timeline: &'a ResolvedTimeline,
     sites: &'a [Site],
     at: Location,
+    /// The name of the site, if that is the subject.
+    site: Option<String>,
     /// The objectives that were read so far.
     objectives: Vec<Objective>,
 }
@@ -59,8 +59,9 @@ impl ExpectationReader<'_, '_> {
         let errors = self.reader.errors.len();
         let when = self.when();
         let subject = self.subject(when);
-        let alive = self.alive();
-        let late = self.late().map(ExtendedCondition::Late);
+        let alive = self.bounds("alive", &self.file.alive);
+        let containers = alive.and_then(|alive| self.containers(alive));
+        let late = self.late();
         let objectives = self.take_objectives(when);
         let conditions = DataCondition::ALL.map(|condition| (condition.word(), condition));
         let data = self.reader.given(&self.file.data, "data", word("state of data", &conditions));
@@ -68,15 +69,29 @@ impl ExpectationReader<'_, '_> {
         if self.reader.errors.len() > errors {
             return None;
         }
-        let others = [alive, late, data.map(ExtendedCondition::Data)].into_iter().flatten();
-        let at = Location { conditions: others.chain(objectives).collect(), ..self.at.clone() };
-        Some(Expectation { when: when?, subject: subject?, because, at })
+
+        // These conditions have the same keys for several subjects.
+        let mut subject = subject?;
+        match &mut subject {
+            ExpectationSubject::Service { conditions, .. } => {
+                conditions.extend(alive.map(ServiceCondition::Alive));
+                conditions.extend(data.map(ServiceCondition::Data));
+                conditions.extend(objectives.into_iter().map(ServiceCondition::Objective));
+            }
+            ExpectationSubject::Node { conditions, .. } => conditions.extend(alive.map(NodeCondition::Alive)),
+            ExpectationSubject::Cluster { conditions } => conditions.extend(containers.map(ClusterCondition::Containers)),
+            ExpectationSubject::Traffic { conditions, .. } => {
+                conditions.extend(late.map(TrafficCondition::Late));
+                conditions.extend(objectives.into_iter().map(TrafficCondition::Objective));
+            }
+            ExpectationSubject::Task { .. } | ExpectationSubject::Command { .. } => {}
+        }
+        Some(Expectation { when: when?, subject, site: self.site.take(), because, at: self.at.clone() })
     }
 
-    /// The condition `alive`, which counts standalone containers if they are the subject.
-    fn alive(&mut self) -> Option<ExtendedCondition> {
-        let alive = self.bounds("alive", &self.file.alive)?;
-        let Some(label) = &self.file.containers else { return Some(ExtendedCondition::Alive(alive)) };
+    /// The standalone containers that `alive` counts, if they are the subject.
+    fn containers(&mut self, alive: Bounds) -> Option<ContainerCount> {
+        let label = &self.file.containers;
         let label =
             self.reader.given(label, "containers", |reader, text, at| match text.split('=').next() {
                 Some("") => {
@@ -86,7 +101,7 @@ impl ExpectationReader<'_, '_> {
             })?;
         let nodes = self.file.node.iter().flat_map(|nodes| nodes.texts());
         let hosts = self.reader.each(nodes, "node", names::host(self.names));
-        Some(ExtendedCondition::Containers(ContainerCount { label, hosts, alive }))
+        Some(ContainerCount { label, hosts, alive })
     }
 
     fn fail<T>(&mut self, problem: Problem, help: &str) -> Option<T> {

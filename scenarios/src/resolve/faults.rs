@@ -1,6 +1,6 @@
 //! `fault`: the kind of fault, its targets, its duration and its repair.
 
-use sim_core::model::{FaultKind, ContainerAction, EndSignal, Firewall, HostId, Place, RegistryState};
+use sim_core::model::{Fault, ContainerAction, EndSignal, Firewall, HostId, Place, RegistryState};
 use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::image::ImageReference;
 
@@ -9,10 +9,10 @@ use super::infrastructure::{ClosedPorts, closed_ports, log_on_full_disk};
 use super::names::{self, ALL, PlaceNames};
 use super::reader::{HERE, Reader, position, unit, word};
 use crate::error::{Location, NameKind, Problem};
-pub(super) use crate::file::FaultFile;
 use crate::file::{FaultSyntax, NameList, Targets, TextOrList, YamlText, is_name};
 use crate::yaml::Spanned;
 use crate::{suggest, units};
+pub(super) use crate::file::FaultFile;
 
 /// The time from the shutdown of a `reboot` to the start of the engine, unless the file states it.
 const REBOOT: SimDuration = SimDuration::from_secs(60);
@@ -20,7 +20,7 @@ const REBOOT: SimDuration = SimDuration::from_secs(60);
 /// The faults of one entry. A fault of links between groups of hosts is one fault per pair.
 #[derive(Debug)]
 pub(crate) struct ResolvedFaults {
-    pub(crate) faults: Vec<FaultKind>,
+    pub(crate) faults: Vec<Fault>,
     /// The time until they are repaired.
     pub(crate) lasts: Option<SimDuration>,
 }
@@ -121,10 +121,10 @@ pub(super) fn resolve(
     let faults = match kind {
         Kind::DiskFull(hosts) => {
             let hosts = hosts_in(reader, hosts);
-            vec![FaultKind::DiskFull { hosts, log: log_on_full_disk(reader, file) }]
+            vec![Fault::DiskFull { hosts, log: log_on_full_disk(reader, file) }]
         }
         Kind::FreeDisk(hosts) => {
-            vec![FaultKind::FreeDisk { hosts: hosts_in(reader, hosts) }]
+            vec![Fault::FreeDisk { hosts: hosts_in(reader, hosts) }]
         }
         Kind::Hosts(kind, hosts) => {
             let hosts = hosts_in(reader, hosts);
@@ -139,7 +139,7 @@ pub(super) fn resolve(
         }
         Kind::Registry(name) => vec![registry_fault(reader, file, name)?],
         Kind::Push(image) => {
-            vec![FaultKind::Push { image: reader.given(image, key, read_tag)? }]
+            vec![Fault::Push { image: reader.given(image, key, read_tag)? }]
         }
         Kind::Links(kind, sides) => {
             let one_way = reader.given(&file.one_way, "one_way", Reader::boolean).unwrap_or(false);
@@ -261,24 +261,24 @@ fn check_names(reader: &mut Reader<'_>, file: &FaultFile, kind: Kind<'_>, key: &
     }
 }
 
-fn host_fault(reader: &mut Reader<'_>, file: &FaultFile, kind: HostKind, hosts: Vec<HostId>) -> FaultKind {
+fn host_fault(reader: &mut Reader<'_>, file: &FaultFile, kind: HostKind, hosts: Vec<HostId>) -> Fault {
     let survive = word("container behaviour", &[("survive", true), ("die", false)]);
     let containers = reader.given(&file.containers, "containers", survive);
     let by = reader.given(&file.by, "by", Reader::duration);
     match kind {
-        HostKind::Crash => FaultKind::Crash { hosts },
-        HostKind::LoseDisk => FaultKind::LoseDisk { hosts },
-        HostKind::Kill => FaultKind::Kill { hosts, containers_survive: containers.unwrap_or(false) },
-        HostKind::Stop => FaultKind::Stop { hosts },
-        HostKind::Restart => FaultKind::Restart { hosts },
-        HostKind::Freeze => FaultKind::Freeze { hosts },
-        HostKind::Thaw => FaultKind::Thaw { hosts },
-        HostKind::SlowDisk => FaultKind::SlowDisk { hosts, by: by.unwrap_or_default() },
+        HostKind::Crash => Fault::Crash { hosts },
+        HostKind::LoseDisk => Fault::LoseDisk { hosts },
+        HostKind::Kill => Fault::Kill { hosts, containers_survive: containers.unwrap_or(false) },
+        HostKind::Stop => Fault::Stop { hosts },
+        HostKind::Restart => Fault::Restart { hosts },
+        HostKind::Freeze => Fault::Freeze { hosts },
+        HostKind::Thaw => Fault::Thaw { hosts },
+        HostKind::SlowDisk => Fault::SlowDisk { hosts, by: by.unwrap_or_default() },
     }
 }
 
 /// The address that a host has after a restart, if it gets another one.
-fn new_address(reader: &mut Reader<'_>, file: &FaultFile, hosts: &[HostId]) -> Option<FaultKind> {
+fn new_address(reader: &mut Reader<'_>, file: &FaultFile, hosts: &[HostId]) -> Option<Fault> {
     let text = file.ip.as_ref()?;
     let address = reader.given(text, "ip", read_address)?;
     let [host] = hosts else {
@@ -286,10 +286,10 @@ fn new_address(reader: &mut Reader<'_>, file: &FaultFile, hosts: &[HostId]) -> O
         let problem = Problem::Contradiction("several hosts cannot have one address");
         return reader.reject(&at, problem, "write one entry per host");
     };
-    Some(FaultKind::Readdress { host: *host, address })
+    Some(Fault::Readdress { host: *host, address })
 }
 
-fn registry_fault(reader: &mut Reader<'_>, file: &FaultFile, name: &YamlText) -> Option<FaultKind> {
+fn registry_fault(reader: &mut Reader<'_>, file: &FaultFile, name: &YamlText) -> Option<Fault> {
     let name = reader.given(name, "registry", Reader::text)?;
     let by = reader.given(&file.by, "by", Reader::duration).unwrap_or_default();
     let words = [
@@ -301,7 +301,7 @@ fn registry_fault(reader: &mut Reader<'_>, file: &FaultFile, name: &YamlText) ->
     let state = reader.given(&file.is, "is", word("state of a registry", &words));
     // Without a state, the most common one is meant.
     let state = if file.is.is_some() { state? } else { RegistryState::Away };
-    Some(FaultKind::Registry { name, state })
+    Some(Fault::Registry { name, state })
 }
 
 /// An image whose tag can move.
@@ -332,7 +332,7 @@ fn read_task(
     reader.invalid(text, at, "task name", help)
 }
 
-fn task_fault(reader: &mut Reader<'_>, file: &FaultFile, kind: TaskKind, task: String) -> FaultKind {
+fn task_fault(reader: &mut Reader<'_>, file: &FaultFile, kind: TaskKind, task: String) -> Fault {
     let signal = reader
         .given(&file.signal, "signal", |reader, text, at| {
             let signals = [EndSignal::Term, EndSignal::Int, EndSignal::Quit];
@@ -344,12 +344,12 @@ fn task_fault(reader: &mut Reader<'_>, file: &FaultFile, kind: TaskKind, task: S
         })
         .flatten();
     let action = match (kind, signal) {
-        (TaskKind::Kill, None) => return FaultKind::KillTask { task },
+        (TaskKind::Kill, None) => return Fault::KillTask { task },
         (TaskKind::Kill, Some(signal)) => ContainerAction::Signal(signal),
         (TaskKind::Stop, _) => ContainerAction::Stop(ContainerAction::KILL_AFTER),
         (TaskKind::Restart, _) => ContainerAction::Restart(ContainerAction::KILL_AFTER),
     };
-    FaultKind::ByHand { task, action }
+    Fault::ByHand { task, action }
 }
 
 /// The faults of links.
@@ -359,7 +359,7 @@ fn link_faults(
     kind: LinkKind,
     pairs: Vec<(Place, Place)>,
     one_way: bool,
-) -> Vec<FaultKind> {
+) -> Vec<Fault> {
     let by = reader.given(&file.by, "by", Reader::duration).unwrap_or_default();
     let rate = reader.given(&file.rate, "rate", unit(units::percentage));
     let rate = rate.unwrap_or_default();
@@ -372,16 +372,16 @@ fn link_faults(
     }
     let rules = packets.into_iter().map(|packets| Firewall::new(pairs.clone(), one_way, packets));
     let faults = |(from, to)| match kind {
-        LinkKind::Cut => vec![FaultKind::Cut { from, to, one_way }],
-        LinkKind::Heal => vec![FaultKind::Heal { from, to, one_way }],
-        LinkKind::Slow => vec![FaultKind::Slow { from, to, one_way, by }],
-        LinkKind::Loss => vec![FaultKind::Loss { from, to, one_way, rate }],
-        LinkKind::GossipLoss => vec![FaultKind::GossipLoss { from, to, one_way, rate }],
+        LinkKind::Cut => vec![Fault::Cut { from, to, one_way }],
+        LinkKind::Heal => vec![Fault::Heal { from, to, one_way }],
+        LinkKind::Slow => vec![Fault::Slow { from, to, one_way, by }],
+        LinkKind::Loss => vec![Fault::Loss { from, to, one_way, rate }],
+        LinkKind::GossipLoss => vec![Fault::GossipLoss { from, to, one_way, rate }],
         LinkKind::Block => {
-            ports.iter().map(|port| FaultKind::Block { from, to, one_way, port: *port }).collect()
+            ports.iter().map(|port| Fault::Block { from, to, one_way, port: *port }).collect()
         }
     };
-    rules.map(FaultKind::BlockPackets).chain(pairs.iter().copied().flat_map(faults)).collect()
+    rules.map(Fault::BlockPackets).chain(pairs.iter().copied().flat_map(faults)).collect()
 }
 
 /// All pairs of places of two sides. `all` means every host that is not on the other side. The same hosts on both

@@ -48,22 +48,22 @@ pub(super) fn resolve(
             let image = image(reader, name, file, &images.unlisted, names, calls);
             images.listed.insert(name.clone(), image);
             let needs = needs::of_image(reader, file, *at);
-            reader.extensions.needs.extend((!needs.is_empty()).then(|| (name.clone(), needs)));
+            reader.setup.needs.extend((!needs.is_empty()).then(|| (name.clone(), needs)));
             if let Some(used) = &file.memory {
                 let used = reader.within("memory", |reader| memory::of_image(reader, used));
-                reader.extensions.memory.insert(name.clone(), used);
+                reader.setup.memory.insert(name.clone(), used);
             }
             if let Some(data) = &file.data {
                 let data = reader.within("data", |reader| super::data::of_image(reader, data));
-                reader.extensions.data.insert(name.clone(), data);
+                reader.setup.data.insert(name.clone(), data);
             }
         });
     }
-    add_default_entries(&mut reader.extensions.on_stop, &images);
-    add_default_entries(&mut reader.extensions.error_rates, &images);
-    add_default_entries(&mut reader.extensions.needs, &images);
-    add_default_entries(&mut reader.extensions.memory, &images);
-    add_default_entries(&mut reader.extensions.data, &images);
+    add_default_entries(&mut reader.setup.on_stop, &images);
+    add_default_entries(&mut reader.setup.error_rates, &images);
+    add_default_entries(&mut reader.setup.needs, &images);
+    add_default_entries(&mut reader.setup.memory, &images);
+    add_default_entries(&mut reader.setup.data, &images);
     images
 }
 

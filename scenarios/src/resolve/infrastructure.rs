@@ -2,7 +2,8 @@
 
 use sim_core::kernel::SortedSet;
 use sim_core::model::setup::{ImageProfile, Start, SwarmNetworking, SwarmPart};
-use sim_core::model::{LogOnFullDisk, Packets, SwarmPort};
+use sim_core::model::{LogOnFullDisk, Packets, SwarmPort, DockerCommand};
+use sim_core::model::command::SwarmCommand;
 
 use super::cluster::ResolvedCluster;
 use super::reader::{Reader, word};
@@ -55,8 +56,13 @@ pub(super) fn check_data_path_ports(reader: &mut Reader<'_>) {
 }
 
 fn data_path_ports(reader: &Reader<'_>) -> SortedSet<u16> {
-    let all = reader.extensions.init_networking.values().chain([&reader.extensions.networking]);
-    all.filter_map(SwarmNetworking::moved_port).collect()
+    reader.data_path_ports.iter().copied().chain(reader.setup.networking.moved_port()).collect()
+}
+
+/// The data path port that a command chooses for a new swarm, unless it is the usual one.
+pub(super) fn moved_port(command: &DockerCommand) -> Option<u16> {
+    let DockerCommand::Swarm(SwarmCommand::Init { networking, .. }) = command else { return None };
+    networking.as_ref()?.moved_port()
 }
 
 fn refuse_port(reader: &mut Reader<'_>, text: &str, at: Location) {
@@ -98,7 +104,7 @@ pub(super) fn token_lifetime(
     });
     if let Some(lifetime) = lifetime {
         profile.private = true;
-        reader.extensions.token_lifetimes.insert(image.to_owned(), lifetime);
+        reader.setup.token_lifetimes.insert(image.to_owned(), lifetime);
     }
 }
 
@@ -133,7 +139,7 @@ impl NetworkSettings {
         });
     }
 
-    /// Checks them together, and puts them into the extensions.
+    /// Checks them together, and puts them into the set-up.
     pub(super) fn keep(self, reader: &mut Reader<'_>, cluster: &ResolvedCluster) {
         let NetworkSettings { networking, at: Some(at) } = self else { return };
         let nodes = cluster.hosts.values().filter(|host| host.part != SwarmPart::None).count();
@@ -150,7 +156,7 @@ impl NetworkSettings {
                 format!("the ingress network {ingress} has addresses for {room} of the {nodes} nodes");
             reader.fail(at, Problem::Refused(problem), "write a smaller `default_addr_pool_mask_length`");
         }
-        reader.extensions.networking = networking;
+        reader.setup.networking = networking;
     }
 }
 

@@ -1,7 +1,6 @@
 //! `kubernetes`: the settings of the comparison with Kubernetes.
 use side_by_side::{Amount, Budget, Settings};
 use sim_core::kernel::SimDuration;
-use sim_core::model::setup::UserData;
 
 use super::reader::{HERE, Reader};
 use super::settings::apply_flags;
@@ -19,13 +18,13 @@ pub(super) fn resolve(
     reader: &mut Reader<'_>,
     file: Option<&KubernetesFile>,
     sets: &[(String, String)],
-) -> UserData {
+) -> Settings {
     let mut settings = Settings::default();
     if let Some(file) = file {
         apply(&mut settings, reader, file);
     }
     apply_flags(reader, sets, PREFIX, |reader, file| apply(&mut settings, reader, file));
-    UserData::new(settings)
+    settings
 }
 
 /// Settings with those from the command line, whose errors [`resolve`] has reported.

@@ -10,7 +10,7 @@ const QUICK_ANSWER: SimDuration = SimDuration::from_millis(1);
 
 /// Reports the first source with which the total exceeds a limit. Requests after `until` are never sent.
 pub(super) fn check(reader: &mut Reader<'_>, timeline: &ResolvedTimeline, until: SimTime) {
-    let limit_of_run = if reader.extensions.fast_forward.is_some() {
+    let limit_of_run = if reader.setup.fast_forward.is_some() {
         &limits::FAST_FORWARD_REQUESTS
     } else {
         &limits::REQUESTS
@@ -25,7 +25,7 @@ pub(super) fn check(reader: &mut Reader<'_>, timeline: &ResolvedTimeline, until:
         sending.retain(|(end, _)| end > start);
         sending.push((end, requests_in(source, lasts.min(SimDuration::from_secs(1)))));
         clients += clients_of(source);
-        let curve = reader.extensions.rate_curves.get(&source.name);
+        let curve = reader.setup.rate_curves.get(&source.name);
         let sent = curve.map_or(requests_in(source, lasts), |curve| curve.requests(SimDuration::ZERO, lasts));
         requests = requests.saturating_add(sent);
         let checked = limits::REQUESTS_PER_SECOND

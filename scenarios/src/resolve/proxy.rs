@@ -10,14 +10,14 @@ use crate::error::{Location, Problem};
 use crate::file::{ImageFile, ProxyFile, RouteFile, TextOrTable, YamlText};
 use crate::yaml::Spanned;
 
-/// Reads the proxy of an image into the extensions.
+/// Reads the proxy of an image into the set-up.
 pub(super) fn of_image(reader: &mut Reader<'_>, image: &str, file: &ImageFile) {
     let setup = match &file.proxy {
         None => None,
         Some(TextOrTable::Text(text)) => reader.given(text, HERE, kind).map(ProxySetup::new),
         Some(TextOrTable::Table(table)) => with_settings(reader, table),
     };
-    reader.extensions.proxies.extend(setup.map(|setup| (image.to_owned(), setup)));
+    reader.setup.proxies.extend(setup.map(|setup| (image.to_owned(), setup)));
 }
 
 fn kind(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<ProxyKind> {
@@ -119,7 +119,7 @@ fn request_path(reader: &mut Reader<'_>, text: &str, at: &Location) -> Option<St
     Some(text.to_owned())
 }
 
-/// Reads `host` and `path` of a traffic source or a call into the extensions.
+/// Reads `host` and `path` of a traffic source or a call into the set-up.
 pub(super) fn of_source(
     reader: &mut Reader<'_>,
     name: &str,
@@ -132,14 +132,14 @@ pub(super) fn of_source(
     target.url_at = Some(at);
     let host = reader.given(host, "host", host_name).unwrap_or_default();
     let path = reader.given(path, "path", request_path);
-    reader.extensions.urls.insert(name.to_owned(), RequestUrl::new(&host, path.as_deref().unwrap_or("/")));
+    reader.setup.urls.insert(name.to_owned(), RequestUrl::new(&host, path.as_deref().unwrap_or("/")));
 }
 
 /// Checks that requests with a host name or a path go to a proxy. `image` is that of their service, if it is known.
 pub(super) fn check_target(reader: &mut Reader<'_>, target: &TrafficTarget, image: Option<&String>) {
     let Some((at, image)) = target.url_at.as_ref().zip(image) else { return };
     let name = sim_core::model::setup::image_name(image);
-    let help = match reader.extensions.proxy_of(image) {
+    let help = match reader.setup.proxy_of(image) {
         Some(proxy) if proxy.forwards() => return,
         Some(_) => format!("give the proxy of the image `{name}` a route, such as `to: \"web:80\"`"),
         None => format!(

@@ -1,9 +1,11 @@
 //! Reads single values: substitutes parameters, checks words and units, and collects errors.
 use std::collections::BTreeMap;
 use std::fmt::Display;
+use std::sync::Arc;
 
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
-use sim_core::model::setup::Extensions;
+use sim_core::model::Setup;
+use reports::analysis::load_files::LoadSummary;
 
 use super::parameters;
 use crate::declared::Declared;
@@ -30,8 +32,12 @@ pub(super) struct Reader<'a> {
     /// The parameters that were changed on the command line.
     pub(super) sets: Vec<(String, String)>,
     pub(super) errors: Vec<ScenarioError>,
-    /// The values read so far that have no field in the released types.
-    pub(super) extensions: Extensions,
+    /// The parts of the set-up to which many sections add, as far as they are read.
+    pub(super) setup: Setup,
+    /// How the load files were read.
+    pub(super) load_files: Vec<Arc<LoadSummary>>,
+    /// The data path ports that commands have chosen.
+    pub(super) data_path_ports: Vec<u16>,
     /// The inputs read so far, with their lines.
     pub(super) declared: Declared,
     /// The parameters that values read so far refer to.
@@ -53,7 +59,9 @@ impl<'a> Reader<'a> {
             expansion: Budget::new(&limits::EXPANDED_TEXT),
             sets: Vec::new(),
             errors: Vec::new(),
-            extensions: Extensions::default(),
+            setup: Setup::default(),
+ load_files: Vec::new(),
+ data_path_ports: Vec::new(),
             declared: Declared { file: source.whole().file, ..Declared::default() },
             used_parameters: SortedSet::new(),
             blocked_ports: Vec::new(),

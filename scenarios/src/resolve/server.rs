@@ -78,18 +78,18 @@ pub(super) fn change(
     }
 }
 
-/// Reads `server.errors` of an image, or of its entry for one host, into the extensions.
+/// Reads `server.errors` of an image, or of its entry for one host, into the set-up.
 pub(super) fn read_error_rate(reader: &mut Reader<'_>, image: &str, file: &ImageFile, host: Option<HostId>) {
     let text = file.server.as_ref().and_then(|server| server.value.errors.as_ref());
     let Some(share) = reader.given(text, "server/errors", unit(units::percentage)) else { return };
-    let rate = reader.extensions.error_rates.entry(image.to_owned()).or_default();
+    let rate = reader.setup.error_rates.entry(image.to_owned()).or_default();
     match host {
         Some(host) => _ = rate.on.insert(host, share),
         None => rate.usual = share,
     }
 }
 
-/// Reads `on_stop` of an image into its profile and the extensions. `ignore` is another way to write `ignores_stop`.
+/// Reads `on_stop` of an image into its profile and the set-up. `ignore` is another way to write `ignores_stop`.
 /// Without the key, returns `KeepServing`.
 pub(super) fn read_on_stop(
     reader: &mut Reader<'_>,
@@ -108,7 +108,7 @@ pub(super) fn read_on_stop(
     });
     let Some(on_stop) = on_stop else { return OnStop::KeepServing };
     profile.ignores_stop = on_stop == OnStop::KeepServing;
-    reader.extensions.on_stop.insert(image.to_owned(), on_stop);
+    reader.setup.on_stop.insert(image.to_owned(), on_stop);
     on_stop
 }
 

@@ -5,9 +5,8 @@ mod stack_files;
 
 use std::collections::BTreeMap;
 
-use sim_core::model::{FaultKind, CommandId, HostId, IdMap, Labels, ObjectId, Place, TrafficId};
+use sim_core::model::{Fault, CommandId, HostId, IdMap, Labels, ObjectId, Place, TrafficId};
 use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedSet};
-use sim_core::compat::notes::{end_stimulus, fault_stimulus, note_stimulus};
 use sim_core::model::command::{NetworkReference, ServiceCreate};
 use sim_core::model::setup::{ExistingObjects, HostSetup, Images, Origin, Stimulus, TimelineEntry, Traffic};
 use sim_core::model::template::{self, TemplateValues};
@@ -36,8 +35,6 @@ use crate::yaml::Spanned;
 pub(super) struct ResolvedTimeline {
     pub(super) entries: Vec<TimelineEntry>,
     pub(super) command_names: BTreeMap<String, Vec<CommandId>>,
-    /// The commands whose prompt moves their list to another host.
-    pub(super) host_changes: BTreeMap<CommandId, Option<HostId>>,
     /// Names of the services that commands create.
     pub(super) services: SortedSet<String>,
     /// All traffic sources: those of the timeline first, then the calls of programs.
@@ -321,7 +318,7 @@ impl Timeline<'_> {
             reader.within("traffic", |reader| self.add_traffic(reader, time, traffic));
         }
         if let Some(text) = reader.given(note, "note", Reader::text) {
-            self.push(time, note_stimulus(&text, &mut reader.extensions));
+            self.push(time, Stimulus::Note(text.into()));
         }
     }
 
@@ -399,7 +396,7 @@ impl Timeline<'_> {
             return None;
         }
         for fault in &resolved.faults {
-            if let FaultKind::KillTask { task } | FaultKind::ByHand { task, .. } = fault {
+            if let Fault::KillTask { task } | Fault::ByHand { task, .. } = fault {
                 let FaultFile { kill_task, stop_task, restart_task, .. } = &file.value;
                 let named = kill_task.as_ref().or(stop_task.as_ref()).or(restart_task.as_ref());
                 let at = named.map_or(at.clone(), |text| reader.place(text.at, HERE));
@@ -423,17 +420,11 @@ impl Timeline<'_> {
             return;
         }
         for fault in resolved.faults {
-            if let (FaultKind::Readdress { host, address }, Some(text)) = (&fault, &file.value.ip) {
+            if let (Fault::Readdress { host, address }, Some(text)) = (&fault, &file.value.ip) {
                 self.addresses.change(time, *host, *address, reader.place(text.at, "ip"));
             }
-            let names = self.names;
-            let entry_index = self.resolved.entries.len();
-            let name = |place| names.name(place);
-            let fault = fault_stimulus(fault, &mut reader.extensions, &name);
-            let end = resolved.lasts.and_then(|span| {
-                Some((span, end_stimulus((entry_index, &fault), &mut reader.extensions, &name)?))
-            });
-            self.push(time, fault);
+            let end = resolved.lasts.zip(Stimulus::end_of(self.resolved.entries.len(), &fault));
+            self.push(time, fault.into());
             if let Some((span, end)) = end {
                 self.repairs.insert(self.resolved.entries.len());
                 self.push(time + span, end);

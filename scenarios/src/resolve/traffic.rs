@@ -63,7 +63,7 @@ pub(super) fn source(
     };
     let curve = rates::curve(reader, name.as_deref().unwrap_or_default(), file, files, lasts);
     let load = load(reader, file, curve.as_ref().map(rates::shortest_interval), &at);
-    reader.extensions.rate_curves.extend(name.clone().zip(curve.map(Arc::new)));
+    reader.setup.rate_curves.extend(name.clone().zip(curve.map(Arc::new)));
     let TrafficFile { keep_alive, dns, timeout, connect_timeout, retries, .. } = file;
     let keys = ClientFile { keep_alive, dns, timeout, connect_timeout, retries };
     let client = client(reader, keys, protocol);

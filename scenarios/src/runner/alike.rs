@@ -25,43 +25,27 @@ pub struct Alike<'a> {
 #[must_use]
 pub fn families(scenarios: &[Scenario]) -> Vec<Alike<'_>> {
     let mut families: Vec<Alike<'_>> = Vec::new();
+    // For each family, its set-up without the timeline.
+    let mut clusters: Vec<Setup> = Vec::new();
+
     for (index, scenario) in scenarios.iter().enumerate() {
-        match families.iter_mut().find(|family| differ_only_in_timeline(family.scenarios[0].1, scenario)) {
-            Some(family) => family.scenarios.push((index, scenario)),
-            None => families.push(Alike { scenarios: vec![(index, scenario)] }),
+        let cluster = Setup { timeline: Vec::new(), ..scenario.setup.clone() };
+        let fits = |(family, other): &(&mut Alike<'_>, &Setup)| {
+            let (_, first) = family.scenarios[0];
+            can_fork(first)
+                && can_fork(scenario)
+                && (&first.expectations, first.is_cut_short) == (&scenario.expectations, scenario.is_cut_short)
+                && **other == cluster
+        };
+        match families.iter_mut().zip(&clusters).find(fits) {
+            Some((family, _)) => family.scenarios.push((index, scenario)),
+            None => {
+                families.push(Alike { scenarios: vec![(index, scenario)] });
+                clusters.push(cluster);
+            }
         }
     }
     families
-}
-
-fn differ_only_in_timeline(left: &Scenario, right: &Scenario) -> bool {
-    // Without `..`, so that the compiler asks about a new field.
-    let Setup {
-        start,
-        initial,
-        hosts,
-        zones,
-        links,
-        settings,
-        images,
-        traffic,
-        expects_traffic,
-        without_gossip,
-        timeline: _,
-        until,
-        sabotage,
-    } = &left.setup;
-    let other = &right.setup;
-    (*start, *until, *sabotage) == (other.start, other.until, other.sabotage)
-        && (*expects_traffic, *without_gossip) == (other.expects_traffic, other.without_gossip)
-        && (settings, images, traffic) == (&other.settings, &other.images, &other.traffic)
-        && (initial, links) == (&other.initial, &other.links)
-        && hosts.iter().eq(other.hosts.iter())
-        && zones.iter().eq(other.zones.iter())
-        && can_fork(&left.setup)
-        && can_fork(other)
-        && left.setup.extensions() == other.extensions()
-        && (&left.expectations, left.is_cut_short) == (&right.expectations, right.is_cut_short)
 }
 
 impl Alike<'_> {

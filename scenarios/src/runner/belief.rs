@@ -2,20 +2,11 @@
 use super::condition::{ConditionContext, node, service};
 use crate::declared::Reason;
 use crate::words::{Words, words};
-use crate::{
-    Bounds, Expectation, ExpectationSubject, ExtendedCondition, NodeCondition, ServiceCondition, When,
-};
+use crate::{Bounds, Expectation, ExpectationSubject, NodeCondition, ServiceCondition, When};
 
 /// The reason if the real containers would give the other result at this instant. An expectation that counts them too is about
 /// that difference.
 pub(super) fn doubt(expectation: &Expectation, context: &ConditionContext<'_>) -> Option<Reason> {
-    if expectation
-        .extended_conditions()
-        .iter()
-        .any(|condition| matches!(condition, ExtendedCondition::Alive(_)))
-    {
-        return None;
-    }
     let objects = context.objects;
     // The bounds of each count, with the number that the managers list.
     let mut counts: Vec<(Bounds, u64)> = Vec::new();
@@ -29,6 +20,8 @@ pub(super) fn doubt(expectation: &Expectation, context: &ConditionContext<'_>) -
             {
                 // Fewer than desired would be no claim of health, and more can be what a lost node leaves in that column.
                 counts.push((Bounds { min: *desired, max: *running }, entry.counts.observed_running));
+            } else if let ServiceCondition::Alive(_) = condition {
+                return None;
             }
         }
         objects.alive_of_service(id)
@@ -37,6 +30,8 @@ pub(super) fn doubt(expectation: &Expectation, context: &ConditionContext<'_>) -
         for condition in conditions {
             if let NodeCondition::Running(bounds) = condition {
                 counts.push((*bounds, entry.running));
+            } else if let NodeCondition::Alive(_) = condition {
+                return None;
             }
         }
         objects.alive_on_host(*host)

@@ -18,10 +18,7 @@ use super::text;
 use crate::declared::Reason;
 use crate::expect::latency_key;
 use crate::words::{Words, words};
-use crate::{
-    ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, ExtendedCondition, ManagerCondition,
-    NodeCondition, Replica, RequestCount, ServiceCondition, TaskCondition, TaskName, TrafficCondition,
-};
+use crate::{ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, ManagerCondition, NodeCondition, Replica, RequestCount, ServiceCondition, TaskCondition, TaskName, TrafficCondition};
 
 /// `running` counts what the managers believe, as `docker service ls` does.
 const RUNNING_TASKS: &str = "count-running";
@@ -114,62 +111,18 @@ pub(super) fn observe(expectation: &Expectation, context: &ConditionContext<'_>)
 
 fn observe_subject(expectation: &Expectation, context: &ConditionContext<'_>) -> Observation {
     let objects = context.objects;
-    let extended = expectation.extended_conditions();
-    // A subject has at most one count for its extended conditions.
-    let check_extended = |count: u64| {
-        extended.iter().map(move |condition| match condition {
-            ExtendedCondition::Data(condition) => {
-                let ExpectationSubject::Service { name, .. } = &expectation.subject else {
-                    return Check::missing(words!("seen-only-services"), words!("untested-fix-data"));
-                };
-                let (holds, seen) = super::data::check(*condition, name, count > 0, context.view);
-                let is_unknown = context.view.volumes().state_of(name).is_none();
-                let reason = is_unknown.then(|| {
-                    Reason::new(words!("untested-no-data", name = &**name), words!("untested-fix-data"))
-                });
-                Check::property(holds, words!("property-data"), || condition.word().to_owned(), seen)
-                    .without_evidence(reason)
-            }
-            ExtendedCondition::Alive(bounds) => Check::count(*bounds, LIVE_TASKS, count),
-            ExtendedCondition::Containers(count) => super::containers::check(count, context.view),
-            ExtendedCondition::Late(bounds) => Check::count(*bounds, "count-late", count),
-            ExtendedCondition::Objective(objective) => objectives::check(objective, expectation, context),
-        })
-    };
     match &expectation.subject {
-        ExpectationSubject::Service { name, conditions } => {
-            // Containers outlive their service, and the name may have been given to another one since.
-            let namesakes = objects.services().filter(|(_, service)| service.name == *name);
-            let alive = check_extended(namesakes.map(|(id, _)| objects.alive_of_service(id)).sum());
-            match service(name, objects) {
-                None => {
-                    let reason = Reason::new(
-                        words!("seen-no-service", name = &**name),
-                        words!("untested-fix-service"),
-                    );
-                    if !conditions.is_empty() || extended.is_empty() {
-                        return Observation::missing(reason.problem, reason.fix);
-                    }
-                    let has_existed = objects.services().any(|(_, service)| service.name == *name);
-                    combine(alive.map(|check| check.without_evidence((!has_existed).then(|| reason.clone()))))
-                }
-                Some((id, entry)) => {
-                    let check = |condition| check_service(condition, id, entry, context);
-                    combine(conditions.iter().map(check).chain(alive))
-                }
-            }
-        }
+        ExpectationSubject::Service { name, conditions } => observe_service(name, conditions, expectation, context),
         ExpectationSubject::Node { host, number, conditions } => {
             let node = node(*host, *number, objects);
-            let checks = conditions.iter().map(|condition| check_node(condition, node, context));
-            combine(checks.chain(check_extended(objects.alive_on_host(*host))))
+            combine(conditions.iter().map(|condition| check_node(condition, *host, node, context)))
         }
         ExpectationSubject::Task { task, conditions } => match newest_task(task, context) {
             None => Observation::missing(words!("seen-no-task"), words!("untested-fix-task")),
             Some(task) => combine(conditions.iter().map(|condition| check_task(condition, &task, context))),
         },
         ExpectationSubject::Cluster { conditions } => combine(
-            conditions.iter().map(|condition| check_cluster(condition, context)).chain(check_extended(0)),
+            conditions.iter().map(|condition| check_cluster(condition, context)),
         ),
         ExpectationSubject::Command { commands, outcome, .. } => {
             let mut observation = observe_commands(commands, outcome, context);
@@ -182,10 +135,7 @@ fn observe_subject(expectation: &Expectation, context: &ConditionContext<'_>) ->
         ExpectationSubject::Traffic { traffic, over, conditions, .. } => {
             let tally = context.tally(*traffic);
             let counts = over.map_or(*tally.total(), |(from, to)| tally.between(from, to));
-            let checks = conditions.iter().map(|condition| check_traffic(condition, &counts, tally));
-            combine(checks.chain(
-                check_extended(counts.late()).map(|check| check.without_evidence(no_outcome(&counts))),
-            ))
+            combine(conditions.iter().map(|condition| check_traffic(condition, &counts, tally, expectation, context)))
         }
     }
 }
@@ -195,25 +145,68 @@ pub(super) fn service<'a>(name: &str, objects: &'a ObjectIndex) -> Option<(Servi
     objects.services().filter(|(_, service)| service.name == name && !service.removed).last()
 }
 
+fn observe_service(
+    name: &str,
+    conditions: &[ServiceCondition],
+    expectation: &Expectation,
+    context: &ConditionContext<'_>,
+) -> Observation {
+    let objects = context.objects;
+    let present = service(name, objects);
+    let absence = || Reason::new(words!("seen-no-service", name), words!("untested-fix-service"));
+
+    let needs_service = conditions.is_empty() || conditions.iter().any(ServiceCondition::reads_store);
+    if present.is_none() && needs_service {
+        let Reason { problem, fix } = absence();
+        return Observation::missing(problem, fix);
+    }
+
+    let has_existed = present.is_some() || objects.services().any(|(_, service)| service.name == name);
+    let check = |condition| {
+        let check = check_service(condition, name, present, expectation, context);
+        if has_existed { check } else { check.without_evidence(Some(absence())) }
+    };
+    combine(conditions.iter().map(check))
+}
+
+/// Checks a condition on the service with a name. That service is `present` if the condition reads the store.
 fn check_service(
     condition: &ServiceCondition,
-    id: ServiceId,
-    entry: &ServiceEntry,
+    name: &str,
+    present: Option<(ServiceId, &ServiceEntry)>,
+    expectation: &Expectation,
     context: &ConditionContext<'_>,
 ) -> Check {
-    let counts = entry.counts;
+    let stored = || present.expect("the caller has looked for the service");
+    let alive = || -> u64 {
+        // Containers outlive their service, and the name may have been given to another one since.
+        let namesakes = context.objects.services().filter(|(_, service)| service.name == name);
+        namesakes.map(|(id, _)| context.objects.alive_of_service(id)).sum()
+    };
+    let counts = || stored().1.counts;
+
     match condition {
-        ServiceCondition::Running(bounds) => Check::count(*bounds, RUNNING_TASKS, counts.running),
+        ServiceCondition::Alive(bounds) => Check::count(*bounds, LIVE_TASKS, alive()),
+        ServiceCondition::Data(condition) => {
+            let (holds, seen) = super::data::check(*condition, name, alive() > 0, context.view);
+            let is_unknown = context.view.volumes().state_of(name).is_none();
+            let reason = is_unknown.then(|| Reason::new(words!("untested-no-data", name), words!("untested-fix-data")));
+            Check::property(holds, words!("property-data"), || condition.word().to_owned(), seen).without_evidence(reason)
+        }
+        ServiceCondition::Objective(objective) => objectives::check(objective, expectation, context),
+        ServiceCondition::Running(bounds) => Check::count(*bounds, RUNNING_TASKS, counts().running),
         ServiceCondition::Completed(bounds) => {
+            let (id, entry) = stored();
             let reason = (!entry.mode.is_job()).then(|| {
                 Reason::new(words!("untested-no-job", name = &*entry.name), words!("untested-no-job.fix"))
             });
             Check::count(*bounds, "count-completed", context.view.completed_of_job(id).unwrap_or(0))
                 .without_evidence(reason)
         }
-        ServiceCondition::Pending(bounds) => Check::count(*bounds, "count-pending", counts.pending),
-        ServiceCondition::Tasks(bounds) => Check::count(*bounds, "count-tasks", counts.tasks),
+        ServiceCondition::Pending(bounds) => Check::count(*bounds, "count-pending", counts().pending),
+        ServiceCondition::Tasks(bounds) => Check::count(*bounds, "count-tasks", counts().tasks),
         ServiceCondition::Replicas { running, desired } => {
+            let (id, entry) = stored();
             let say = |(running, desired)| format!("{running}/{desired}");
             match entry.replicas().or_else(|| context.view.service_replicas(id)) {
                 Some(replicas) => Check::equal("property-replicas", (*running, *desired), replicas, say),
@@ -221,6 +214,7 @@ fn check_service(
             }
         }
         ServiceCondition::Update(state) => {
+            let (_, entry) = stored();
             // That no update began can be the point of a test. That none went wrong says nothing then.
             let needs_update = !matches!(state, None | Some(UpdateState::Updating | UpdateState::Completed));
             let reason = (needs_update && entry.update.is_none()).then(|| {
@@ -249,6 +243,7 @@ pub(super) fn node(host: HostId, number: Option<u32>, objects: &ObjectIndex) -> 
 
 fn check_node(
     condition: &NodeCondition,
+    host: HostId,
     node: Option<(NodeId, &NodeEntry)>,
     context: &ConditionContext<'_>,
 ) -> Check {
@@ -259,6 +254,7 @@ fn check_node(
             Check::equal("property-status", *wanted, node.map(|(_, entry)| entry.state), text::status)
                 .without_evidence(reason)
         }
+        (NodeCondition::Alive(bounds), _) => Check::count(*bounds, LIVE_TASKS, context.objects.alive_on_host(host)),
         (_, None) => Check::missing(words!("seen-no-node"), words!("untested-fix-node")),
         (NodeCondition::Availability(wanted), Some((_, entry))) => {
             Check::equal("property-availability", wanted.name(), entry.availability.name(), pretty)
@@ -321,6 +317,7 @@ fn check_task(condition: &TaskCondition, task: &Task, context: &ConditionContext
 
 fn check_cluster(condition: &ClusterCondition, context: &ConditionContext<'_>) -> Check {
     match condition {
+        ClusterCondition::Containers(count) => super::containers::check(count, context.view),
         ClusterCondition::Leader(hosts) => {
             let leader = context.view.leader();
             let names = context.objects.names();
@@ -337,8 +334,10 @@ fn check_cluster(condition: &ClusterCondition, context: &ConditionContext<'_>) -
     }
 }
 
-fn check_traffic(condition: &TrafficCondition, counts: &Counts, tally: &Tally) -> Check {
+fn check_traffic(condition: &TrafficCondition, counts: &Counts, tally: &Tally, expectation: &Expectation, context: &ConditionContext<'_>) -> Check {
     match condition {
+        TrafficCondition::Late(bounds) => Check::count(*bounds, "count-late", counts.late()).without_evidence(no_outcome(counts)),
+        TrafficCondition::Objective(objective) => objectives::check(objective, expectation, context).without_evidence(no_outcome(counts)),
         TrafficCondition::Count(count, bounds) => {
             let (noun, seen) = match count {
                 RequestCount::Sent => ("count-sent", counts.sent),

@@ -7,7 +7,6 @@ use reports::analysis::sites::Site;
 use reports::wording::time::time_as_written;
 use sim_core::kernel::{Ratio, SortIndirect, Ppm, SimDuration, SimTime};
 use sim_core::metrics::impact::{ServiceImpact, is_from_users};
-use sim_core::record::events::Faults;
 use sim_core::model::{ObjectId, TrafficId};
 
 use self::unobserved::{Judged, unobserved_event};
@@ -16,10 +15,7 @@ use super::condition::{ConditionContext, service};
 use crate::declared::Reason;
 use crate::untested::traffic::{other_service, own_answers};
 use crate::words::{Words, words};
-use crate::{
-    Bounds, Expectation, ExpectationSubject, ExtendedCondition, Objective, RequestCount, TrafficCondition,
-    When,
-};
+use crate::{Bounds, Expectation, ExpectationSubject, Objective, RequestCount, TrafficCondition, When};
 
 const SECOND: SimDuration = SimDuration::from_secs(1);
 const MILLION: u64 = 1_000_000;
@@ -165,7 +161,7 @@ fn of_source(
 ) -> Option<Reason> {
     let counts_sent =
         |condition: &TrafficCondition| matches!(condition, TrafficCondition::Count(RequestCount::Sent, _));
-    if conditions.iter().all(counts_sent) && expectation.extended_conditions().is_empty() {
+    if conditions.iter().all(counts_sent) {
         return None;
     }
     if context.tally(source).total().answered == 0 && only_limits_some_harm(conditions, expectation) {
@@ -247,10 +243,9 @@ fn requires_harm(conditions: &[TrafficCondition], expectation: &Expectation) -> 
             )
         )
     };
-    let counts_late =
-        |condition: &ExtendedCondition| matches!(condition, ExtendedCondition::Late(Bounds { min: 1.., .. }));
+    let counts_late = |condition: &TrafficCondition| matches!(condition, TrafficCondition::Late(Bounds { min: 1.., .. }));
     conditions.iter().any(counts_failures)
-        || expectation.extended_conditions().iter().any(counts_late)
+        || conditions.iter().any(counts_late)
         || expectation.objectives().any(Objective::requires_harm)
 }
 
@@ -259,7 +254,7 @@ fn only_limits_some_harm(conditions: &[TrafficCondition], expectation: &Expectat
     let is_limit = |condition: &TrafficCondition| {
         matches!(
             condition,
-            TrafficCondition::Count(RequestCount::FailedBy(_) | RequestCount::Retries, Bounds { min: 0, .. })
+            TrafficCondition::Count(RequestCount::FailedBy(_) | RequestCount::Retries, Bounds { min: 0, .. }) | TrafficCondition::Late(_) | TrafficCondition::Objective(_)
         )
     };
     conditions.iter().all(is_limit) && !expectation.objectives().any(Objective::requires_harm)

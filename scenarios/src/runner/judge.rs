@@ -142,7 +142,7 @@ impl Judge {
                 || tracker.expectation().counted_containers().is_some()
                 || changes.concern(tracker.subject(), objects)
                 // Faults and commands can destroy data without changing a task.
-                || changes.answers && !tracker.expectation().extended_conditions().is_empty()
+                || changes.answers && tracker.expectation().looks_beyond_store()
             {
                 tracker.check(time, &context);
             }

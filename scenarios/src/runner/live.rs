@@ -115,7 +115,7 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
     pub fn scenario(&self, until: SimTime) -> Scenario {
         let mut setup = Setup { until, ..self.player.setup() };
         if let Some(settings) = self.player.shell.kubernetes {
-            settings.override_in(&mut setup);
+            setup.changed_kubernetes = Some(settings);
         }
         Scenario { setup, ..self.read.clone() }
     }

@@ -10,7 +10,6 @@ use super::progress::{JudgingWatcher, RunState};
 use super::{RunObserver, RunOptions, RunOutcome};
 use crate::Scenario;
 use crate::cluster::{Harness, Trial};
-use crate::controllers::has_controllers;
 use crate::fault_plan::takes_scripts;
 
 /// An unfinished run of a scenario, with the state of its expectations.
@@ -32,8 +31,8 @@ pub enum AddedEntry {
 /// True if an entry that is added during a run acts as it would in the file. Scripts and faults of the `leader` are worked out
 /// beforehand from the whole timeline, failures are drawn for each seed, and fast-forward needs to know the next entry. The process of a controller cannot be forked.
 #[must_use]
-pub fn can_fork(setup: &Setup) -> bool {
-    takes_scripts(setup) && setup.extensions().shell.is_none() && !has_controllers(setup)
+pub fn can_fork(scenario: &Scenario) -> bool {
+    takes_scripts(&scenario.setup) && scenario.setup.shell.is_none() && scenario.controllers.is_empty()
 }
 
 impl PausedRun {

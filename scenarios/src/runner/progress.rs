@@ -5,7 +5,7 @@ use std::sync::Arc;
 use reports::analysis::verdict_notes::VerdictNotes;
 use reports::locale::Locale;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
-use sim_core::model::{ExtendedRecord, FactRecord, Setup};
+use sim_core::model::{FactRecord, Setup};
 use sim_core::record::{Keep, Recorder};
 use sim_core::{Simulation, View};
 
@@ -14,7 +14,6 @@ use super::judge::Judge;
 use super::{ALL_FACTS_MAX, RunObserver, RunOptions, RunOutcome, StateHashes};
 use crate::Scenario;
 use crate::cluster::{Cluster, Trial, Watcher};
-use crate::controllers::has_controllers;
 use crate::expect::named_times;
 
 /// Number of slices of a run. Observers learn after each how far the run is.
@@ -159,7 +158,7 @@ pub(super) struct RunState<'a> {
 impl<'a> RunState<'a> {
     pub(super) fn new(scenario: &'a Scenario, setup: Arc<Setup>, seed: u64, options: RunOptions) -> Self {
         // A controller finds the answers to its commands among the facts.
-        let keep = if has_controllers(&setup) { Keep::Facts } else { options.keep };
+        let keep = if scenario.controllers.is_empty() { options.keep } else { Keep::Facts };
         RunState::on(Cluster::new(setup, seed, keep), scenario, options)
     }
 
@@ -180,7 +179,7 @@ impl<'a> RunState<'a> {
         if judge.asks_for_clients() {
             recorder.follow_clients(simulation);
         }
-        cluster.start_processes();
+        cluster.start_processes(scenario);
         let hashed = hashed_times(scenario, options.hash_every_second);
         let stops = stops(scenario, &hashed, judge.asks_for_clients());
         RunState {
@@ -291,8 +290,8 @@ impl<'a> RunState<'a> {
         let (judgements, untested) = judge.finish(&scenario, (&recorder, &simulation), &controllers, locale);
         let mut recording = recorder.finish(&simulation);
         recording.check_obstacles(&mut simulation);
-        VerdictNotes { untested, controllers, ..VerdictNotes::default() }.store_in(&mut recording);
-        RunOutcome { recording, judgements, state_hashes, simulation, command_errors }
+        let notes = VerdictNotes { untested, controllers, ..VerdictNotes::default() };
+        RunOutcome { recording, judgements, state_hashes, simulation, command_errors, notes }
     }
 }
 
@@ -337,12 +336,6 @@ impl Watcher for JudgingWatcher<'_> {
         self.observer.fact(record, recorder.objects());
     }
 
-    fn extended_fact(&mut self, record: &ExtendedRecord, recorder: &Recorder) {
-        if let Some(usage) = &mut self.judge.usage {
-            usage.extended_fact(record);
-        }
-        self.observer.extended_fact(record, recorder.objects());
-    }
 
     fn instant_over(&mut self, time: SimTime, client_ended: bool, recorder: &Recorder, view: View<'_>) {
         if client_ended {

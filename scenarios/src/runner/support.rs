@@ -15,9 +15,7 @@ use super::condition::objectives::{find_impact, period, site_meter, site_of, sou
 use crate::declared::Reason;
 use crate::expect::budget::{FAILED, LATE, LOST, complement, error_budget};
 use crate::words::{Words, words};
-use crate::{
-    Expectation, ExpectationSubject, ExtendedCondition, Objective, RequestCount, TrafficCondition, When,
-};
+use crate::{Expectation, ExpectationSubject, Objective, RequestCount, TrafficCondition, When};
 
 const MILLION: u64 = 1_000_000;
 
@@ -78,10 +76,7 @@ pub(super) fn missing(expectation: &Expectation, context: &ConditionContext<'_>)
     let period = period(expectation);
     if let ExpectationSubject::Traffic { traffic, conditions, .. } = &expectation.subject {
         let counts = counts(*traffic, &period, context);
-        let plain = conditions.iter().map(|condition| of_condition(condition, &counts));
-        let extended =
-            expectation.extended_conditions().iter().map(|extended| of_extended(extended, &counts));
-        let mut targets = plain.chain(extended).flatten();
+        let mut targets = conditions.iter().filter_map(|condition| of_condition(condition, &counts));
         return targets.find_map(|target| unsupported(&[*traffic], &period, target, context));
     }
     if let Some(site) = site_of(expectation, context) {
@@ -120,31 +115,20 @@ fn of_site<'a>(site: &'a Site, expectation: &Expectation, context: &ConditionCon
 }
 
 fn of_condition(condition: &TrafficCondition, counts: &Counts) -> Option<Target> {
-    let room = match condition {
-        TrafficCondition::Latency { percent, max, .. } => {
-            return Some(Target::Latency { permille: 10 * u64::from(*percent), max: *max });
-        }
-        TrafficCondition::Count(count, bounds) => match count {
-            RequestCount::Failed => bounds.max.saturating_sub(counts.failed()),
-            RequestCount::FailedBy(cause) => bounds.max.saturating_sub(counts.failed_by(*cause)),
-            RequestCount::Answered if bounds.min > 0 => counts.answered.saturating_sub(bounds.min),
-            RequestCount::Answered | RequestCount::Sent | RequestCount::Retries | RequestCount::Tasks => {
-                return None;
-            }
-        },
-    };
-    Some(Target::Losses { kinds: FAILED, room })
-}
-
-fn of_extended(condition: &ExtendedCondition, counts: &Counts) -> Option<Target> {
+    let failed = |room| Some(Target::Losses { kinds: FAILED, room });
     match condition {
-        ExtendedCondition::Late(bounds) => {
-            Some(Target::Losses { kinds: LATE, room: bounds.max.saturating_sub(counts.late()) })
-        }
-        ExtendedCondition::Objective(Objective::Latency(permille, allowed)) => {
+        TrafficCondition::Count(count, bounds) => match count {
+            RequestCount::Failed => failed(bounds.max.saturating_sub(counts.failed())),
+            RequestCount::FailedBy(cause) => failed(bounds.max.saturating_sub(counts.failed_by(*cause))),
+            RequestCount::Answered if bounds.min > 0 => failed(counts.answered.saturating_sub(bounds.min)),
+            RequestCount::Answered | RequestCount::Sent | RequestCount::Retries | RequestCount::Tasks => None,
+        },
+        TrafficCondition::Late(bounds) => Some(Target::Losses { kinds: LATE, room: bounds.max.saturating_sub(counts.late()) }),
+        TrafficCondition::Latency { percent, max, .. } => Some(Target::Latency { permille: 10 * u64::from(*percent), max: *max }),
+        TrafficCondition::Objective(Objective::Latency(permille, allowed)) => {
             Some(Target::Latency { permille: u64::from(*permille), max: *allowed.end() })
         }
-        ExtendedCondition::Objective(objective) => {
+        TrafficCondition::Objective(objective) => {
             let (kinds, budget) = error_budget(objective)?;
             let lost = if let Objective::Share(RequestCount::FailedBy(cause), _) = objective {
                 counts.failed_by(*cause)
@@ -154,9 +138,9 @@ fn of_extended(condition: &ExtendedCondition, counts: &Counts) -> Option<Target>
             let ended = counts.sent - counts.under_way();
             Some(Target::Losses { kinds, room: part(ended, budget).saturating_sub(lost) })
         }
-        ExtendedCondition::Alive(_) | ExtendedCondition::Data(_) | ExtendedCondition::Containers(_) => None,
     }
 }
+
 
 fn counts(source: TrafficId, period: &Range<SimTime>, context: &ConditionContext<'_>) -> Counts {
     context.tally(source).between(period.start, period.end)

@@ -10,16 +10,12 @@ use sim_core::model::{FailureCause, HostId, NodeState, UpdateState};
 use crate::expect::latency_key;
 use crate::expect::objective::ANY_SHARE;
 use crate::words::{Words, words};
-use crate::{
-    Bounds, ClusterCondition, CommandOutcome, ContainerCount, Expectation, ExpectationSubject,
-    ExtendedCondition, ManagerCondition, NodeCondition, Objective, Replica, ServiceCondition, TaskCondition,
-    TrafficCondition, When,
-};
+use crate::{Bounds, ClusterCondition, CommandOutcome, ContainerCount, Expectation, ExpectationSubject, ManagerCondition, NodeCondition, Objective, Replica, ServiceCondition, TaskCondition, TrafficCondition, When};
 
 /// `at 29s, service web: running 6`
 pub(super) fn expectation(expectation: &Expectation, names: &Names) -> Words {
-    let (subject, mut conditions) = subject(&expectation.subject, names);
-    let subject = expectation.site().map_or(subject, |name| words!("expect-site", name));
+    let (subject, conditions) = subject(&expectation.subject, names);
+    let subject = expectation.site.as_deref().map_or(subject, |name| words!("expect-site", name));
     let subject = match expectation.counted_containers() {
         Some(ContainerCount { label, hosts, .. }) if hosts.is_empty() => {
             words!("expect-containers", label = &**label)
@@ -29,13 +25,6 @@ pub(super) fn expectation(expectation: &Expectation, names: &Names) -> Words {
         }
         None => subject,
     };
-    conditions.extend(expectation.extended_conditions().iter().map(|condition| match condition {
-        ExtendedCondition::Alive(bounds) => keyed("alive", range(*bounds)),
-        ExtendedCondition::Containers(count) => keyed("alive", range(count.alive)),
-        ExtendedCondition::Late(bounds) => keyed("late", range(*bounds)),
-        ExtendedCondition::Data(condition) => keyed("data", condition.word()),
-        ExtendedCondition::Objective(objective) => keyed(objective.key(), objective_range(objective)),
-    }));
     words!(
         "expect-text",
         when = when(expectation.when),
@@ -124,12 +113,16 @@ fn service_condition(condition: &ServiceCondition) -> Words {
         ServiceCondition::Completed(bounds) => keyed("completed", range(*bounds)),
         ServiceCondition::Pending(bounds) => keyed("pending", range(*bounds)),
         ServiceCondition::Tasks(bounds) => keyed("tasks", range(*bounds)),
+        ServiceCondition::Alive(bounds) => keyed("alive", range(*bounds)),
+        ServiceCondition::Data(condition) => keyed("data", condition.word()),
+        ServiceCondition::Objective(objective) => keyed(objective.key(), objective_range(objective)),
         ServiceCondition::Update(state) => keyed("update", update(*state)),
     }
 }
 
 fn node_condition(condition: &NodeCondition) -> Words {
     match condition {
+        NodeCondition::Alive(bounds) => keyed("alive", range(*bounds)),
         NodeCondition::Status(state) => keyed("status", status(*state)),
         NodeCondition::Availability(availability) => keyed("availability", pretty(availability.name())),
         NodeCondition::Manager(status) => keyed("manager", manager(*status)),
@@ -150,12 +143,15 @@ fn cluster_condition(condition: &ClusterCondition, names: &Names) -> Words {
     match condition {
         ClusterCondition::Leader(hosts) if hosts.is_empty() => keyed("leader", "none"),
         ClusterCondition::Leader(hosts) => keyed("leader", any_of(hosts, names)),
+        ClusterCondition::Containers(count) => keyed("alive", range(count.alive)),
         ClusterCondition::Ready(bounds) => keyed("ready", range(*bounds)),
     }
 }
 
 fn traffic_condition(condition: &TrafficCondition) -> Words {
     match condition {
+        TrafficCondition::Late(bounds) => keyed("late", range(*bounds)),
+        TrafficCondition::Objective(objective) => keyed(objective.key(), objective_range(objective)),
         TrafficCondition::Count(count, bounds) => keyed(count.key(), range(*bounds)),
         TrafficCondition::Latency { percent, min, max } => {
             keyed(latency_key(*percent), duration_range(*min, *max))

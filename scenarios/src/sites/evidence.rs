@@ -8,9 +8,7 @@ use super::dependencies::Dependencies;
 use super::hints::SiteHints;
 use super::roles::{is_admin_tool, is_interface_of, is_monitoring};
 use crate::calls::{self, Call, Directory};
-use crate::profile::names::{
-    has_socket, is_chore, is_front, is_published, is_store, name_in_stack, stack_of,
-};
+use crate::profile::names::{has_socket, is_chore, is_front, is_published, is_store, name_in_stack, stack_of};
 use crate::profile::runs_once;
 
 /// The dependencies among `services`, for sites whose needs are not known yet.
@@ -129,8 +127,8 @@ impl Search<'_> {
     /// The hosts in the description of a service's image, and in the configuration files of a proxy.
     fn add_described_hosts(&mut self, caller: &ServiceCreate) {
         let (setup, image) = (self.setup, &caller.spec.task.container.image);
-        let needs = setup.extensions().needs_of(image);
-        let routes = setup.extensions().proxy_of(image).into_iter().flat_map(|proxy| &proxy.routes);
+        let needs = setup.needs_of(image);
+        let routes = setup.proxy_of(image).into_iter().flat_map(|proxy| &proxy.routes);
         let calls = setup.images.profile(image, HostId(0)).server.calls.iter();
         let mut hosts: Vec<&String> = routes.map(|route| &route.name).collect();
         hosts.extend(needs.start.iter().map(|start| &start.need).chain(&needs.health).map(|need| &need.name));

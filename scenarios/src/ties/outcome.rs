@@ -8,7 +8,6 @@ use std::cell::OnceCell;
 use reports::locale::Locale;
 use serde_json::{Value, json};
 use sim_core::Recording;
-use sim_core::record::events::Events;
 use sim_core::metrics::impact::ServiceImpact;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::{TaskEntry, keys};

@@ -7,9 +7,9 @@ use crate::controllers::{DeclaredController, DeclaredInterrupt};
 use crate::declared::{Gap, Reason};
 use crate::words::{Words, words};
 
-pub(crate) fn gaps(setup: &Setup, logs: &[ControllerLog]) -> Vec<Gap> {
+pub(crate) fn gaps(controllers: &[DeclaredController], logs: &[ControllerLog]) -> Vec<Gap> {
     let mut gaps = Vec::new();
-    for controller in DeclaredController::all(setup) {
+    for controller in controllers {
         let name = &*controller.name;
         let Some(log) = logs.iter().find(|log| log.name == name) else {
             let reason =

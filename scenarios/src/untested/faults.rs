@@ -6,8 +6,7 @@ use std::mem::discriminant;
 use reports::analysis::untested::UntestedKind;
 use reports::wording::fault_groups::no_effect;
 use sim_core::model::setup::tagged;
-use sim_core::model::{AppliedFault, FaultKind, NoEffect};
-use sim_core::record::events::Faults;
+use sim_core::model::{AppliedFault, Fault, NoEffect};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::image::ImageReference;
 
@@ -43,7 +42,7 @@ impl<'a> Applied<'a> {
     fn attribute(
         &mut self,
         time: SimTime,
-        faults: &[FaultKind],
+        faults: &[Fault],
         outcome: &mut Outcome<'a>,
         run: &Finished<'_>,
     ) {
@@ -82,7 +81,7 @@ pub(super) fn gaps(run: &Finished<'_>) -> Vec<Gap> {
         for process in &plan.processes {
             let outcome =
                 outcomes.entry((UntestedKind::FailureProcess, process.line, process.entry)).or_default();
-            for outage in process.outages(run.simulation.view().seed(), plan.end) {
+            for outage in crate::fault_plan::draw_process(process, run.simulation.view().seed(), plan.end) {
                 applied.attribute(outage.at, &outage.faults, outcome, run);
             }
         }
@@ -119,10 +118,10 @@ fn without_effect(reason: Words, fix: Words) -> Reason {
 }
 
 fn reason(fault: &AppliedFault, run: &Finished<'_>) -> Reason {
-    if let FaultKind::Registry { name, .. } = &*fault.kind {
+    if let Fault::Registry { name, .. } = &*fault.kind {
         return of_registry(name, fault.kind.is_repair(), run);
     }
-    if let FaultKind::Push { image } = &*fault.kind {
+    if let Fault::Push { image } = &*fault.kind {
         let pushed = tagged(image);
         let fix = match images::similar(&pushed, &run.used_images()) {
             Some(similar) if similar != pushed => words!("untested-did-you-mean", similar),

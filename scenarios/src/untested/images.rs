@@ -95,7 +95,7 @@ fn unused(
     let key = image_key(&entry.key);
     if references.iter().any(|reference| has_image_key(reference, &mut |other| other == key)) {
         // The entry of a tag inherits `proxy`, and nothing else.
-        let is_inherited = run.scenario.setup.extensions().proxies.contains_key(&entry.key);
+        let is_inherited = run.scenario.setup.proxies.contains_key(&entry.key);
         let reason = Reason::new(
             words!("untested-image-shadowed", image = &*entry.key),
             words!("untested-image-shadowed.fix"),

@@ -2,7 +2,6 @@
 use reports::analysis::untested::UntestedKind;
 use reports::wording::time::time_as_written;
 use sim_core::View;
-use sim_core::record::events::Faults;
 use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::ObjectId;
@@ -74,7 +73,7 @@ pub(crate) fn other_service(
     let other = other?;
     // The answers that a proxy passes on count for its backends.
     let mut targets = objects.services().filter(|(_, service)| service.name == source.service);
-    if targets.any(|(_, service)| view.setup().extensions().proxy_of(&service.image).is_some()) {
+    if targets.any(|(_, service)| view.setup().proxy_of(&service.image).is_some()) {
         return None;
     }
     let service = &*source.service;
@@ -95,7 +94,7 @@ pub(crate) fn own_answers(
     objects: &ObjectIndex,
     view: View<'_>,
 ) -> Option<Reason> {
-    let is_proxy = |image: &str| view.setup().extensions().proxy_of(image).is_some();
+    let is_proxy = |image: &str| view.setup().proxy_of(image).is_some();
     let mut answering =
         tally.answered_by().filter_map(|(task, _)| objects.service(objects.task(task)?.service?));
     let proxy = answering.find(|service| service.name == source.service && is_proxy(&service.image))?;
@@ -116,7 +115,7 @@ fn unplayed_points(source: &Traffic, start: SimTime, run: &Finished<'_>) -> Opti
 
 /// The reason if failure processes go on after the last request to a service, whose availability counts only requests.
 fn missed_failures(source: &Traffic, end: SimTime, run: &Finished<'_>) -> Option<Reason> {
-    if !run.scenario.setup.extensions().has_failure_processes {
+    if !run.scenario.setup.has_failure_processes {
         return None;
     }
     let faults = run.objects.faults().all().iter();

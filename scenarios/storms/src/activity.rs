@@ -1,6 +1,5 @@
 //! What has really happened in a storm: one without tasks or faults passes whatever the simulator does.
 use scenarios::runner::RunObserver;
-use sim_core::record::events::Faults;
 use sim_core::kernel::SortedSet;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{ContainerEvent, Fact, FactId, FactRecord};
@@ -49,7 +48,7 @@ impl RunObserver for Activity {
             self.task_starts += 1;
         } else if let Fact::WithoutEffect(_) = record.fact {
             self.faults.remove(&record.cause);
-        } else if objects.fault(record).is_some_and(|fault| !fault.is_repair()) {
+        } else if record.fact.fault().is_some_and(|fault| !fault.is_repair()) {
             self.faults.insert(record.id);
         }
     }

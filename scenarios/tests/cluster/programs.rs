@@ -1,7 +1,7 @@
 //! Programs that need other services or use memory, through the library.
 use scenarios::cluster::{Cluster, TaskState, secs};
 use sim_core::model::setup::{MemoryUse, Need, Needs, StartNeed};
-use sim_core::model::{ExtendedFact, HostId, OomScope};
+use sim_core::model::{Fact, HostId, OomScope};
 
 use super::{Played, machines};
 
@@ -47,7 +47,7 @@ fn a_slow_leak_is_killed_when_it_crosses_the_limit() -> Played {
     swarm.run_for(secs(3_700));
     let recording = swarm.recording();
     let [record] = recording.extended_facts() else { panic!("{:?}", recording.extended_facts()) };
-    assert!(matches!(record.fact, ExtendedFact::OutOfMemory { kill } if kill.scope == OomScope::Container));
+    assert!(matches!(record.fact, Fact::OutOfMemory(kill) if kill.scope == OomScope::Container));
     assert_eq!(record.time.as_nanos() / 1_000_000_000, 3_600);
     Ok(())
 }

@@ -2,8 +2,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use scenarios::runner::RunOutcome;
-use sim_core::model::{FaultKind, ContainerEvent, Fact, FactRecord, HostId, NodeState, ServiceId, ServiceMode, Subject, TaskState};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, ContainerEvent, Fact, FactRecord, HostId, NodeState, ServiceId, ServiceMode, Subject, TaskState};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::{Label, METRICS, Measurement, keys};
 
@@ -89,7 +88,7 @@ pub fn check(name: &str, outcome: &RunOutcome) -> bool {
 
 /// The trace has the data of images that describe it. Other volumes only show in the metric.
 fn check_data(found: &Measurement, recording: &sim_core::Recording, context: &str) {
-    use sim_core::model::{DataCertainty, DataEvent, ExtendedFact};
+    use sim_core::model::{DataCertainty, DataEvent, Fact};
     let [Label::Service(service)] = found.labels[..] else { panic!("{context}: {found:?}") };
     let counts = |event: &DataEvent| match found.kind().name {
         keys::SECOND_WRITERS => matches!(event, DataEvent::SecondWriter { .. }),
@@ -98,7 +97,7 @@ fn check_data(found: &Measurement, recording: &sim_core::Recording, context: &st
     let traced = recording
         .extended_facts()
         .iter()
-        .filter_map(|record| if let ExtendedFact::Data(fact) = &record.fact { Some(fact) } else { None });
+        .filter_map(|record| if let Fact::Data(fact) = &record.fact { Some(fact) } else { None });
     let noted = recording.volumes().notes().iter().filter(|note| note.certainty == DataCertainty::Likely);
     let facts = traced.chain(noted.map(|note| &note.fact)).filter(|fact| counts(&fact.event));
     let is_own = |task: &_| recording.census.task(*task).is_some_and(|task| task.service == Some(service));
@@ -294,15 +293,15 @@ fn incident(task: &TaskAt<'_>, now: SimTime, trace: &Trace<'_>) -> Option<(Optio
     let origin = trace.fault_behind(last).filter(|(record, _)| record.id > started.id);
     let fault = origin.and_then(|(record, fault)| {
         let is_damage = |earlier: &&FactRecord| {
-            trace.recording.census.fault(earlier).is_some_and(|damage| {
+            trace.recording.earlier.fact.fault().is_some_and(|damage| {
                 !damage.is_repair()
-                    && !matches!(damage, FaultKind::Readdress { .. })
-                    && matches!(damage, FaultKind::DiskFull { .. })
-                        == matches!(fault, FaultKind::FreeDisk { .. })
+                    && !matches!(damage, Fault::Readdress { .. })
+                    && matches!(damage, Fault::DiskFull { .. })
+                        == matches!(fault, Fault::FreeDisk { .. })
                     && damage.hosts().iter().any(|host| fault.hosts().contains(host))
             })
         };
-        if let FaultKind::Heal { .. } = fault {
+        if let Fault::Heal { .. } = fault {
             return trace.recording.fact(trace.fault_blamed_for(last)?.id);
         }
         let has_effect = |fault: &FactRecord| {
@@ -317,7 +316,7 @@ fn incident(task: &TaskAt<'_>, now: SimTime, trace: &Trace<'_>) -> Option<(Optio
         }
     });
     // A fault of another host only decides when a task stops that was given up with its node.
-    let hosts = fault.and_then(|fault| trace.recording.census.fault(fault)).map_or(&[][..], FaultKind::hosts);
+    let hosts = fault.and_then(|fault| trace.recording.fault.fact.fault()).map_or(&[][..], Fault::hosts);
     let is_late = task.had(ContainerEvent::StopSignal) && !hosts.is_empty() && !hosts.contains(&host);
     let gives_up = |record: &&FactRecord| {
         is_late
@@ -355,7 +354,7 @@ fn check_time_to_lead(measurements: &[&Measurement], trace: &Trace<'_>, has_lead
             matches!(
                 (&*applied.kind, &record.fact),
                 (
-                    FaultKind::DiskFull { .. } | FaultKind::Heal { .. } | FaultKind::Restart { .. },
+                    Fault::DiskFull { .. } | Fault::Heal { .. } | Fault::Restart { .. },
                     Fact::Leadership { active: false, .. }
                 )
             ) && (fault..first.id).contains(&record.id)

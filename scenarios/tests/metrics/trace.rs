@@ -2,9 +2,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::model::{AppliedFault, FaultKind, Availability, ContainerEvent, ExtendedFact, Fact, FactRecord, Fault, HostId, NeedFact, NodeId, NodeState, ServiceId, ServiceMode, ServiceSpec, Subject, TaskId, TaskState};
+use sim_core::model::{AppliedFault, Fault, Availability, ContainerEvent, Fact, FactRecord, HostId, NeedFact, NodeId, NodeState, ServiceId, ServiceMode, ServiceSpec, Subject, TaskId, TaskState};
 use sim_core::metrics::conditions::Conditions;
-use sim_core::record::events::Faults;
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::Setup;
 use sim_core::model::spec::RestartCondition;
@@ -77,12 +76,12 @@ impl<'a> Trace<'a> {
 
     /// When the process of a task that started at this time had what it needs, if it ever had.
     fn works_from(&self, task: TaskId, image: &str, started: SimTime) -> Option<SimTime> {
-        if self.setup.extensions().needs_of(image).start.is_empty() {
+        if self.setup.needs_of(image).start.is_empty() {
             return Some(started);
         }
-        let mut later = self.recording.extended_facts().iter().filter(|record| record.time >= started);
+        let mut later = self.recording.details().filter(|record| record.time >= started);
         let met = later.find(|record| {
-            matches!(&record.fact, ExtendedFact::Need { event: event @ NeedFact::Met { .. } } if event.task() == task)
+            matches!(&record.fact, Fact::Need(event @ NeedFact::Met { .. }) if event.task() == task)
         });
         met.map(|record| record.time)
     }
@@ -243,7 +242,7 @@ impl<'a> Trace<'a> {
     }
 
     /// The nearest fault among the causes of a fact.
-    pub fn fault_behind(&self, record: &FactRecord) -> Option<(&'a FactRecord, &'a FaultKind)> {
-        self.recording.causes(record.id).find_map(|cause| Some((cause, self.recording.census.fault(cause)?)))
+    pub fn fault_behind(&self, record: &FactRecord) -> Option<(&'a FactRecord, &'a Fault)> {
+        self.recording.causes(record.id).find_map(|cause| Some((cause, self.recording.cause.fact.fault()?)))
     }
 }

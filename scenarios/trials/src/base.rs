@@ -20,7 +20,7 @@ const CONTROL_MARGIN: SimDuration = secs(30);
 pub fn start_cluster(setup: Arc<Setup>, seed: u64, keep: Keep) -> Cluster {
     let mut tasks = setup.initial.existing.services.iter().flat_map(|service| &service.tasks);
     let is_unfinished = tasks.any(|task| task.state < TaskState::Running)
-        || setup.extensions().initial_state != InitialState::default();
+        || setup.initial_state != InitialState::default();
     let mut cluster = Cluster::new(setup, seed, keep);
     cluster.omit_learned_backends();
     if is_unfinished {

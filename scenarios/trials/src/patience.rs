@@ -42,11 +42,11 @@ impl Trial {
     pub(crate) fn time_to_fail_dependents(&self) -> SimDuration {
         let setup = self.cluster.simulation().view().setup();
         let mut longest = SimDuration::ZERO;
-        if !self.has_hit_hosts || setup.extensions().needs.is_empty() {
+        if !self.has_hit_hosts || setup.needs.is_empty() {
             return longest;
         }
         for (service, _) in self.watched_services() {
-            if !setup.extensions().needs_of(&service.spec.task.container.image).health.is_empty() {
+            if !setup.needs_of(&service.spec.task.container.image).health.is_empty() {
                 longest = longest.max(time_to_fail_hanging_check(setup, &service.spec) + PATIENCE);
             }
         }
@@ -98,7 +98,7 @@ impl Trial {
         let setup = self.cluster.simulation().view().setup();
         let image = &service.spec.task.container.image;
         let starts = crate::specs::profiles(setup, image).map(|profile| profile.server.listens_after);
-        let pauses = setup.extensions().needs_of(image).start.iter().filter_map(|need| need.retry_every);
+        let pauses = setup.needs_of(image).start.iter().filter_map(|need| need.retry_every);
         Goal::SERVING.sat_out(starts.max().unwrap_or_default() + pauses.max().unwrap_or_default())
     }
 

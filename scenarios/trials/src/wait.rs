@@ -287,7 +287,7 @@ impl Trial {
         let recent = notes.take_while(|note| self.cluster.now().since(note.time) <= DELAY_MAX);
         recent.filter(|note| note.fact.event == DataEvent::LockFileLost).any(|note| {
             let task = self.cluster.store().and_then(|store| store.task(note.fact.task));
-            let data = task.and_then(|task| setup.extensions().data_of(&task.spec.container.image));
+            let data = task.and_then(|task| setup.data_of(&task.spec.container.image));
             let exit = data.and_then(|data| data.after_overlap);
             exit.is_some_and(|exit| self.cluster.now() <= note.time + exit.after + STABLE_PERIOD)
         })

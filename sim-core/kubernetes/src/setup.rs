@@ -8,8 +8,10 @@ use std::sync::Arc;
 use sim_core::kernel::{SimDuration, SimTime};
 
 use self::traffic::Traffic;
+pub use sim_core::model::setup::kubernetes::{Amount, Budget};
+
 pub use self::workload::{
-    Amount, Budget, Exit, JobSpec, Kind, OnSignal, Port, Probes, Program, Requirement, Template, Workload,
+    Exit, JobSpec, Kind, OnSignal, Port, Probes, Program, Requirement, Template, Workload,
 };
 use crate::ids::NodeId;
 

@@ -6,10 +6,7 @@ use std::sync::Arc;
 use crate::kernel::{SimDuration, SimTime, Streams};
 use crate::mesh::Target;
 use crate::model::setup::{ImageSetup, ProxySetup, Setup};
-use crate::model::{
-    FactId, Failure, HostId, Network, NetworkId, NetworkSpec, ObjectId, ProxyFact, ProxyFailure,
-    RequestsFailed, ServiceId, ServiceSpec, TaskId, TaskSpec, TaskState, TrafficId, TransportProtocol,
-};
+use crate::model::{FactId, Failure, HostId, Network, NetworkId, NetworkSpec, ObjectId, ProxyFact, ProxyFailure, RequestsFailed, ServiceId, ServiceSpec, TaskId, TaskSpec, TaskState, TrafficId, TransportProtocol};
 use crate::net::Link;
 use crate::protocol::{NetworkOrder, Program};
 use crate::proxy::{Address, ListedService, ListedTask, Owner, RunningProxy, Surroundings};
@@ -73,7 +70,7 @@ impl ProxyBench {
         tasks: Vec<GivenTask>,
     ) -> Option<Self> {
         let proxy =
-            (setup.extensions().proxy_of(&proxy.task.container.image)?.clone(), Arc::clone(&proxy.task));
+            (setup.proxy_of(&proxy.task.container.image)?.clone(), Arc::clone(&proxy.task));
         let mut setup = setup.clone();
         setup.traffic = vec![setup.traffic.first()?.clone()];
         for (place, task) in tasks.iter().enumerate() {
@@ -102,7 +99,7 @@ impl ProxyBench {
         script.sort_by_key(|(at, _)| *at);
 
         let mut traffic =
-            TrafficEngine::new(&crate::model::RunInput::shared(self.setup.clone()), &mut Streams::new(0));
+            TrafficEngine::new(&crate::model::Arc::new(self.setup.clone()), &mut Streams::new(0));
         let (proxy_task, (setup, spec)) = (TaskId::from_index(self.tasks.len()), &self.proxy);
         traffic.follow(SimTime::ZERO, HOST, FactId::START, &start(proxy_task, &spec.container.image));
         let proxy =

@@ -21,18 +21,12 @@ use super::logs::ServiceLog;
 use super::plan::{Ask, ManagerState, OwnHost, asks};
 use super::{ClientError, DisplayContext, EngineError, engine};
 use crate::kernel::{SimTime, StateDigest};
-use crate::model::command::{
-    ContainerCommand, DockerCommand, ExtendedCommand, NetworkCommand, ServiceCommand, SwarmChange,
-    SwarmCommand,
-};
+use crate::model::command::{ContainerCommand, DockerCommand, NetworkCommand, ServiceCommand, SwarmChange, SwarmCommand, VolumeCommand};
 use crate::model::details::{CommandDetails, DockerError, ErrorKind, LogRecord, LogRemark, ObjectChange};
 use crate::model::image::ImageReference;
-use crate::model::standalone::Bridge;
+use crate::model::standalone::{Bridge, LocalCommand};
 use crate::model::{ClusterSpec, NodeId};
-use crate::protocol::{
-    ApiError, ApiRead, ApiRequest, ApiResponse, ApiWrite, EngineInfo, EngineNetworks, EngineResponse,
-    LocalAnswer, ReadVersion,
-};
+use crate::protocol::{ApiError, ApiRead, ApiRequest, ApiResponse, ApiWrite, EngineInfo, EngineNetworks, EngineResponse, LocalAnswer, ReadVersion};
 
 /// The warning before the ingress network is removed, with the prompt and the user's answer.
 const INGRESS_WARNING: &str = "WARNING! Before removing the routing-mesh network, make sure all the nodes in your swarm run the same docker engine version. Otherwise, removal may not be effective and functionality of newly create ingress networks will be impaired.\nAre you sure you want to continue? [y/N] y\n";
@@ -40,12 +34,9 @@ const INGRESS_WARNING: &str = "WARNING! Before removing the routing-mesh network
 /// A command in progress. It sends requests to the swarm's control API or to its own engine.
 #[derive(Clone, Debug, Default, StateDigest)]
 pub(crate) struct CommandRun {
-    /// None if `extended` is the whole command.
+    /// None only in the default value.
     #[digest(skip = "never changes")]
     command: Option<Arc<DockerCommand>>,
-    /// A command of `docker volume`, or the whole spec that a request of the Engine API sends instead of flags.
-    #[digest(skip = "never changes")]
-    extended: Option<Arc<ExtendedCommand>>,
     #[digest(skip = "never changes")]
     seed: u64,
     own_node: Option<NodeId>,
@@ -141,14 +132,8 @@ impl CommandRun {
             stack: StackRun::of(&command, host),
             unknown_image,
             waiting: first.into_iter().chain(asks(&command, seed, host)).collect(),
+            stdout: prune_warning(&command),
             command: Some(command),
-            ..Self::empty(seed, host)
-        }
-    }
-
-    /// A run without a docker command and without requests, which [`Self::extend`] gives its work.
-    pub(crate) fn empty(seed: u64, host: &dyn OwnHost) -> Self {
-        CommandRun {
             seed,
             own_node: host.own_node(),
             manager: host.manager(),
@@ -159,29 +144,11 @@ impl CommandRun {
         }
     }
 
-    /// Adds an extended command.
-    pub(crate) fn extend(&mut self, command: Arc<ExtendedCommand>) {
-        match &*command {
-            ExtendedCommand::Volume(volume) => self.start_volume(volume),
-            ExtendedCommand::Local(local) => self.start_local(local),
-            ExtendedCommand::UpdateFile(spec) => {
-                self.waiting = [ApiWrite::UpdateFile(spec.clone()).into()].into()
-            }
-            // The requests are those of the docker command, and the manager takes the spec from the extended command.
-            ExtendedCommand::InitSwarm { .. }
-            | ExtendedCommand::UpdateSwarm(_)
-            | ExtendedCommand::UpdateNode { .. } => {}
-        }
-        self.extended = Some(command);
-    }
 
     fn docker(&self) -> Option<&DockerCommand> {
         self.command.as_deref()
     }
 
-    pub(crate) fn extended(&self) -> Option<&Arc<ExtendedCommand>> {
-        self.extended.as_ref()
-    }
 
     /// The request to the swarm that has not been answered yet.
     pub(crate) fn request(&self) -> Option<&ApiRequest> {
@@ -325,15 +292,16 @@ impl CommandRun {
         let Some(ask @ Ask::Engine(_)) = self.asked.take() else { panic!("no request is open") };
         match answer {
             Ok(EngineResponse::Initialized(node)) => {
-                let Some(DockerCommand::Swarm(SwarmCommand::Init { change, .. })) = self.docker() else {
+                let Some(DockerCommand::Swarm(SwarmCommand::Init { change, settings, .. })) = self.docker() else {
                     unreachable!("{:?} does not create a swarm", self.command)
                 };
-                let change = change.without_zeros();
-                if change == SwarmChange::default() && self.extended.is_none() {
-                    return self.initialized(node);
-                }
+                let write = match (settings, change.without_zeros()) {
+                    (Some(settings), _) => ApiWrite::ConfigureSwarm(settings.clone()),
+                    (None, change) if change == SwarmChange::default() => return self.initialized(node),
+                    (None, change) => ApiWrite::UpdateSwarm(change),
+                };
                 // The engine itself writes the settings as soon as there is a leader.
-                self.waiting.push_back(ApiWrite::UpdateSwarm(change).into());
+                self.waiting.push_back(write.into());
                 self.new_swarm_node = Some(node);
             }
             Ok(EngineResponse::Joined(role)) => self.stdout.push_str(&engine::joined(role)),
@@ -350,7 +318,7 @@ impl CommandRun {
             Ok(EngineResponse::Pruned(names)) => self.volumes_pruned(names),
             Ok(EngineResponse::Done(name)) => {
                 let _ = writeln!(self.stdout, "{name}");
-                if let Some(ExtendedCommand::Volume(_)) = self.extended.as_deref() {
+                if let Some(DockerCommand::Volume(_)) = self.docker() {
                     self.volumes.push(name);
                 }
             }
@@ -468,4 +436,21 @@ fn image_warning(image: &str) -> String {
     format!(
         "image {image} could not be accessed on a registry to record\nits digest. Each node will access {image} independently,\npossibly leading to different nodes running different\nversions of the image.\n\n"
     )
+}
+
+/// What a `prune` without `--force` prints first. The simulated user always agrees.
+fn prune_warning(command: &DockerCommand) -> String {
+    if let DockerCommand::Volume(VolumeCommand::Prune { filters, force: false }) = command {
+        let which = if filters.iter().any(|(key, _)| key == "all") { "all" } else { "anonymous" };
+        format!(
+            "WARNING! This will remove {which} local volumes not used by at least one container.\n\
+             Are you sure you want to continue? [y/N] y\n"
+        )
+    } else if let DockerCommand::Local(local) = command
+        && let LocalCommand::Prune { force: false } = **local
+    {
+        local::PRUNE_WARNING.to_owned()
+    } else {
+        String::new()
+    }
 }

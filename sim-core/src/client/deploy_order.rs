@@ -4,14 +4,14 @@
 use std::sync::Arc;
 
 use crate::kernel::SortIndirect;
-use crate::model::RunInput;
+use crate::model::Setup;
 use crate::model::command::{DockerCommand, StackCommand};
 use crate::model::setup::Ties;
 
 /// The command, with the services of a deployment shuffled if ties are seeded. All deployments of a run use one order.
 pub(crate) fn in_deploy_order(
     command: &Arc<DockerCommand>,
-    setup: &RunInput,
+    setup: &Setup,
     seed: u64,
 ) -> Arc<DockerCommand> {
     let mut command = Arc::clone(command);

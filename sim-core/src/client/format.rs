@@ -34,6 +34,8 @@ pub fn format_fields(command: &DockerCommand) -> Vec<&'static str> {
         | DockerCommand::Network(_)
         | DockerCommand::Swarm(_)
         | DockerCommand::File(_)
+        | DockerCommand::Volume(_)
+        | DockerCommand::Local(_)
         | DockerCommand::Stack(_)
         | DockerCommand::Container(_) => &[],
     };

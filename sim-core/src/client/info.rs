@@ -9,7 +9,7 @@ use crate::kernel::SortIndirect;
 use crate::model::json::{Json, Object};
 use crate::model::setup::SwarmNetworking;
 use crate::model::version::ENGINE_VERSION;
-use crate::model::{Cluster, EngineDescription, ExternalCa, NodeDescription, SwarmExtras};
+use crate::model::{Cluster, EngineDescription, ExternalCa, NodeDescription, ClusterSpec};
 use crate::protocol::{EngineInfo, LocalState};
 
 /// Information from the manager: the swarm, and the numbers of its nodes and managers.
@@ -135,13 +135,13 @@ fn swarm_json(engine: &EngineInfo, swarm: &SwarmInfo, networking: &SwarmNetworki
 }
 
 pub(super) fn cluster_json(cluster: &Cluster, networking: &SwarmNetworking, seed: u64) -> Object {
-    let (spec, extras) = (&cluster.spec, SwarmExtras::of(&cluster.spec));
+    let spec = &cluster.spec;
     let raft = Object::new()
         .set("SnapshotInterval", spec.raft.snapshot_interval)
-        .set("KeepOldSnapshots", extras.keep_old_snapshots)
+        .set("KeepOldSnapshots", spec.keep_old_snapshots)
         .set("LogEntriesForSlowFollowers", spec.raft.log_entries_for_slow_followers)
-        .set("ElectionTick", extras.election_tick)
-        .set("HeartbeatTick", extras.heartbeat_tick);
+        .set("ElectionTick", spec.election_tick)
+        .set("HeartbeatTick", spec.heartbeat_tick);
     let history = Object::new().set("TaskHistoryRetentionLimit", spec.task_history_retention_limit);
     let external_ca = |ExternalCa { url, options, certificate }: &ExternalCa| {
         let ca = Object::new().set("Protocol", "cfssl").set("URL", url);
@@ -149,15 +149,14 @@ pub(super) fn cluster_json(cluster: &Cluster, networking: &SwarmNetworking, seed
     };
     let authority = Object::new()
         .set("NodeCertExpiry", spec.certificate_validity)
-        .set_list("ExternalCAs", extras.external_cas.iter().map(external_ca))
-        .set_unless_empty("ForceRotate", extras.force_rotate);
-    let task_defaults = spec
-        .log_driver()
+        .set_list("ExternalCAs", spec.external_cas.iter().map(external_ca))
+        .set_unless_empty("ForceRotate", spec.force_rotate);
+    let task_defaults = spec.default_log_driver.clone()
         .map_or(Object::map(), |driver| Object::new().set("LogDriver", driver_json(&driver)));
-    let heartbeat_period = extras.short_heartbeat_period.unwrap_or(spec.heartbeat_period);
+    let heartbeat_period = spec.short_heartbeat_period.unwrap_or(spec.heartbeat_period);
     let spec = Object::new()
         .set("Name", "default")
-        .set("Labels", labels_json(&extras.labels))
+        .set("Labels", labels_json(&spec.labels))
         .set("Orchestration", history)
         .set("Raft", raft)
         .set("Dispatcher", Object::new().set("HeartbeatPeriod", heartbeat_period))
@@ -166,7 +165,7 @@ pub(super) fn cluster_json(cluster: &Cluster, networking: &SwarmNetworking, seed
         .set("EncryptionConfig", Object::new().set("AutoLockManagers", spec.auto_lock));
     let json = meta(cluster.id.text(seed), cluster.meta)
         .set("Spec", spec)
-        .set("TLSInfo", authority_json(&extras.root))
+        .set("TLSInfo", authority_json(&spec.root))
         .set("RootRotationInProgress", false)
         .set("DataPathPort", u64::from(networking.port()));
     if networking.pools.is_empty() { json } else { with_pools(json, networking) }
@@ -299,7 +298,7 @@ fn write_cluster(
     managers: usize,
     seed: u64,
 ) {
-    let (spec, extras) = (&cluster.spec, SwarmExtras::of(&cluster.spec));
+    let spec = &cluster.spec;
     let _ = writeln!(text, "  ClusterID: {}", cluster.id.text(seed));
     let _ = writeln!(text, "  Managers: {managers}\n  Nodes: {nodes}");
     if !networking.pools.is_empty() {
@@ -308,9 +307,9 @@ fn write_cluster(
         let _ = writeln!(text, "  Default Address Pool: {pools}\n  SubnetSize: {bits}");
     }
     let _ = writeln!(text, "  Data Path Port: {}", networking.port());
-    let SwarmExtras { keep_old_snapshots, heartbeat_tick, election_tick, force_rotate, .. } = &extras;
+    let ClusterSpec { keep_old_snapshots, heartbeat_tick, election_tick, force_rotate, .. } = &**spec;
     let (retention, snapshots) = (spec.task_history_retention_limit, spec.raft.snapshot_interval);
-    let heartbeat_period = human_duration(extras.short_heartbeat_period.unwrap_or(spec.heartbeat_period));
+    let heartbeat_period = human_duration(spec.short_heartbeat_period.unwrap_or(spec.heartbeat_period));
     let expiry = human_duration(spec.certificate_validity);
     let _ = writeln!(text, "  Orchestration:\n   Task History Retention Limit: {retention}");
     let _ = writeln!(text, "  Raft:\n   Snapshot Interval: {snapshots}");
@@ -319,8 +318,8 @@ fn write_cluster(
     let _ = writeln!(text, "  Dispatcher:\n   Heartbeat Period: {heartbeat_period}");
     let _ =
         writeln!(text, "  CA Configuration:\n   Expiry Duration: {expiry}\n   Force Rotate: {force_rotate}");
-    text.extend(extras.external_cas.first().map(|_| "   External CAs:\n"));
-    text.extend(extras.external_cas.iter().map(|ca| format!("     cfssl: {}\n", ca.url)));
+    text.extend(spec.external_cas.first().map(|_| "   External CAs:\n"));
+    text.extend(spec.external_cas.iter().map(|ca| format!("     cfssl: {}\n", ca.url)));
     let _ = writeln!(text, "  Autolock Managers: {}", spec.auto_lock);
     text.push_str("  Root Rotation In Progress: false\n");
 }

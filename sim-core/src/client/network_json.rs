@@ -9,7 +9,6 @@ use crate::kernel::{SimTime, SortIndirect, SortedMap, SortedSet};
 use crate::model::json::{Json, Object};
 use crate::model::network::{BRIDGE_SUBNET, free_bridge_subnet};
 use crate::model::network_extras::NetworkExtras;
-use crate::model::reserved::user_options;
 use crate::model::standalone::{Bridge, BridgeSpec};
 use crate::model::{AllocatedSubnet, HostId, Network, NetworkSpec, NodeId, Subnet, TaskId};
 use crate::protocol::{ContainerListing, ContainerState, EngineNetworks, JoinedNetwork};
@@ -108,8 +107,8 @@ pub(super) fn attachment_json(network: &Network, view: DisplayContext) -> Object
 pub(super) fn network_json(network: &Network, engine: &EngineNetworks, view: DisplayContext) -> Json {
     let NetworkSpec { annotations, options, ingress, attachable, internal, ipam_driver, .. } = &*network.spec;
     let allocated = network.allocated.iter().flatten();
-    let (extras, mut options) = (NetworkExtras::of(options), user_options(options));
-    let config = pools_json(network, &extras);
+    let (extras, mut options) = (&network.spec.extras, options.clone());
+    let config = pools_json(network, extras);
     let vxlans: Vec<String> = allocated.map(|subnet| subnet.vxlan.to_string()).collect();
     if !vxlans.is_empty() {
         options.insert("com.docker.network.driver.overlay.vxlanid_list".to_owned(), vxlans.join(","));

@@ -111,6 +111,19 @@ pub(super) fn asks(command: &DockerCommand, seed: u64, host: &dyn OwnHost) -> Ve
         DockerCommand::File(command) => of_file(command),
         // Its steps depend on what exists.
         DockerCommand::Stack(_) => Vec::new(),
+        DockerCommand::Volume(command) => super::volume::asks(command),
+        DockerCommand::Local(command) => of_local(command),
+    }
+}
+
+fn of_local(command: &LocalCommand) -> Vec<Ask> {
+    let ask = |command| HostRequest::Local(Box::new(command)).into();
+    if let LocalCommand::Start(names) = command {
+        names.iter().map(|name| ask(LocalCommand::Start(vec![name.clone()]))).collect()
+    } else if let LocalCommand::Prune { .. } = command {
+        vec![HostRequest::Containers.into()]
+    } else {
+        vec![ask(command.clone())]
     }
 }
 
@@ -137,13 +150,17 @@ fn of_swarm(command: &SwarmCommand, seed: u64, host: &dyn OwnHost) -> Vec<Ask> {
     // The unlock key depends on the swarm before and after the write.
     let around = |write: ApiWrite| vec![inspect(), write.into(), inspect()];
     match command {
-        SwarmCommand::Init { force_new_cluster, availability, advertise, listen, .. } => {
+        SwarmCommand::Init { force_new_cluster, availability, advertise, listen, networking, .. } => {
             let availability = *availability;
             let addresses = NodeAddresses { advertise: advertise.clone(), listen: listen.clone() };
-            vec![match force_new_cluster {
-                true => SwarmRequest::ForceNewCluster { availability, addresses }.into(),
-                false => SwarmRequest::InitSwarm { availability, addresses }.into(),
-            }]
+            let request = match force_new_cluster {
+                true => SwarmRequest::ForceNewCluster { availability, addresses },
+                false => SwarmRequest::InitSwarm { availability, addresses },
+            };
+            match networking {
+                Some(flags) => vec![SwarmRequest::WithNetworking(Box::new(request), flags.clone()).into()],
+                None => vec![request.into()],
+            }
         }
         SwarmCommand::Join { token, remote, availability, advertise, listen } => {
             let token = engine::token_text(token, host.swarm(), seed);
@@ -164,6 +181,7 @@ fn of_swarm(command: &SwarmCommand, seed: u64, host: &dyn OwnHost) -> Vec<Ask> {
             let write = ApiWrite::UpdateSwarm(change.clone());
             if change.auto_lock == Some(true) { around(write) } else { vec![write.into()] }
         }
+        SwarmCommand::Replace(update) => vec![ApiWrite::ReplaceSwarm(update.clone()).into()],
         SwarmCommand::UnlockKey { rotate: true, .. } => around(ApiWrite::RotateUnlockKey),
         SwarmCommand::UnlockKey { rotate: false, .. } => vec![inspect()],
         SwarmCommand::JoinToken { role, rotate, .. } => {
@@ -229,6 +247,9 @@ fn of_node(command: &NodeCommand, host: &dyn OwnHost) -> Vec<Ask> {
         NodeCommand::Update { node, change } => {
             vec![ApiWrite::UpdateNode { node: literal(node, host), change: change.clone() }.into()]
         }
+        NodeCommand::Replace { node, spec } => {
+            vec![ApiWrite::ReplaceNode { node: literal(node, host), spec: Box::new(spec.clone()) }.into()]
+        }
         NodeCommand::List(listing) => vec![ApiRead::ListNodes(listing.filters.clone()).into()],
         NodeCommand::Tasks { nodes, listing } => {
             let nodes = nodes.iter().map(|node| resolved(node, host)).collect();
@@ -282,6 +303,7 @@ fn of_network(command: &NetworkCommand, host: &dyn OwnHost) -> Vec<Ask> {
 fn of_file(command: &FileCommand) -> Vec<Ask> {
     match command {
         FileCommand::Create(spec) => vec![ApiWrite::CreateFile(spec.clone()).into()],
+        FileCommand::Replace(spec) => vec![ApiWrite::UpdateFile(spec.clone()).into()],
         FileCommand::List(kind, listing) => vec![ApiRead::ListFiles(*kind, listing.filters.clone()).into()],
         FileCommand::Remove { kind, files } => {
             files.iter().map(|file| ApiWrite::RemoveFile { kind: *kind, file: file.clone() }.into()).collect()

@@ -15,13 +15,9 @@ use crate::kernel::{Ppm, Shared, SimDuration, SimTime, SortedMap, SortedSet, Str
 use crate::manager::Manager;
 use crate::manager::bootstrap::{PREDEFINED_NETWORKS, ingress_network, predefined_network};
 use crate::manager::dispatcher::{HeartbeatAtStart, SessionAtStart};
-use crate::model::RunInput;
+use crate::model::{Setup, self, AllocatedSubnet, FactId, HostId, IdMap, Network, NetworkAttachment, NetworkId, Node, NodeId, NodeRole, NodeSpec, NodeState, NodeStatus, ObjectId, Service, Subnet, Task, TaskState};
 use crate::model::initial_state::{InitialIngress, TaskFlag};
 use crate::model::setup::{HostSetup, InitialService, Start, SwarmPart};
-use crate::model::{
-    self, AllocatedSubnet, FactId, HostId, IdMap, Network, NetworkAttachment, NetworkId, Node, NodeId,
-    NodeRole, NodeSpec, NodeState, NodeStatus, ObjectId, Service, Subnet, Task, TaskState,
-};
 use crate::net::{Link, Net, Topology};
 use crate::node::{DockerClients, Identity, SwarmNode};
 use crate::protocol::{Component, Effects, Generations, ManagerSnapshot, Member, ReplyTo, Validity};
@@ -41,7 +37,7 @@ const VXLAN_FIRST: u32 = 4096;
 
 impl SimulatedCluster {
     /// Builds the cluster at time zero.
-    pub(crate) fn new(setup: Arc<RunInput>, seed: u64, effects: &mut Effects) -> Self {
+    pub(crate) fn new(setup: Arc<Setup>, seed: u64, effects: &mut Effects) -> Self {
         let mut streams = Streams::new(seed);
         let mut net_streams = IdMap::new();
         for (id, host) in setup.hosts.iter() {
@@ -59,6 +55,7 @@ impl SimulatedCluster {
             seed,
             messages: 0,
             fault_facts: SortedMap::new(),
+            skipped: Default::default(),
             faults: Shared::default(),
             slow_disks: SortedMap::new(),
             half_open_connections: SortedSet::new(),
@@ -236,7 +233,7 @@ impl SimulatedCluster {
     }
 }
 
-fn idle_host(setup: &Arc<RunInput>, id: HostId, streams: &mut Streams) -> Host {
+fn idle_host(setup: &Arc<Setup>, id: HostId, streams: &mut Streams) -> Host {
     Host {
         power: Power::On,
         frozen: None,
@@ -247,7 +244,7 @@ fn idle_host(setup: &Arc<RunInput>, id: HostId, streams: &mut Streams) -> Host {
     }
 }
 
-fn topology(setup: &RunInput) -> Topology {
+fn topology(setup: &Setup) -> Topology {
     let constant = |latency| Link { latency, jitter: SimDuration::ZERO, loss: Ppm(0) };
     let mut topology = Topology::new(constant(setup.settings.latency_between_zones));
     for _ in setup.zones.ids() {
@@ -266,7 +263,7 @@ fn topology(setup: &RunInput) -> Topology {
 
 /// The store of a swarm with its initial services.
 fn store_at_start(
-    setup: &RunInput,
+    setup: &Setup,
     members: &[HostId],
     ready: bool,
     seed: u64,

@@ -1,10 +1,8 @@
 //! Describes hosts, links and messages for the capture of a run. Nothing here changes the cluster.
 use super::{Power, SimulatedCluster, View};
 use crate::kernel::{Shared, SimTime};
-use crate::model::{FaultKind, HostId};
-use crate::protocol::capture::{
-    Capture, HostCondition, HostState, LinkFaults, RpcCapture, Transfer, TransferOutcome,
-};
+use crate::model::{Fault, HostId};
+use crate::protocol::capture::{Capture, HostCondition, HostState, LinkFaults, RpcCapture, Transfer, TransferOutcome};
 use crate::protocol::{Effects, Envelope};
 
 impl SimulatedCluster {
@@ -83,7 +81,7 @@ impl SimulatedCluster {
     }
 
     /// Notes the links that a fault has changed, if the run is captured.
-    pub(crate) fn capture_links(&self, fault: &FaultKind, effects: &mut Effects) {
+    pub(crate) fn capture_links(&self, fault: &Fault, effects: &mut Effects) {
         let now = effects.now();
         let Some(capture) = &mut effects.capture else { return };
         for way in fault.links().into_iter().flat_map(|(from, to, _)| [(from, to), (to, from)]) {

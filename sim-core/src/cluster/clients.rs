@@ -65,7 +65,7 @@ impl SimulatedCluster {
     /// Handles an expired timer of the clients of a host. A list of commands may continue on another host.
     pub(super) fn fire_client_timer(&mut self, id: HostId, timer: ClientTimer, effects: &mut Effects) {
         if let ClientTimer::Next(command) = timer
-            && let Some(host) = self.setup.command(command).moves_to
+            && let Some(host) = self.host(id).clients.next_host(command)
         {
             let commands = self.host_mut(id).clients.take_commands(command);
             return self.run_commands(host, commands, effects);
@@ -98,10 +98,10 @@ impl SimulatedCluster {
                 }
             }
             for (command, details) in self.host_mut(id).clients.take_finished() {
-                if self.setup.command(command).is_probe {
-                    self.command_details.insert_even_if_empty(command, details);
+                if command.is_probe {
+                    self.command_details.insert_even_if_empty(command.id, details);
                 } else {
-                    self.command_details.insert(command, details);
+                    self.command_details.insert(command.id, details);
                 }
             }
             self.follow_manager(id);

@@ -15,6 +15,7 @@ impl StateDigest for SimulatedCluster {
             stalls,
             messages,
             fault_facts: _,
+            skipped: _,
             faults: _,
             // The managers contain the delays that apply.
             slow_disks: _,

@@ -10,9 +10,7 @@
 use super::{Power, SimulatedCluster, View, is_liveness, quiet};
 use crate::kernel::{Ppm, SimDuration, SimTime, SortIndirect, Stream};
 use crate::model::hindrance::{Hindrance, Hindrances};
-use crate::model::{
-    ExtendedFact, ExtendedRecord, Fact, FactRecord, HostId, ProxyFact, RaftRole, SessionEvent,
-};
+use crate::model::{Fact, FactRecord, HostId, ProxyFact, RaftRole, SessionEvent};
 use crate::protocol::{AgentTimer, Effects, Event, LoopTimer, ManagerTimer, NodeTimer, ProgramTimer, Timer};
 use crate::proxy::RunningProxy;
 
@@ -92,6 +90,7 @@ impl FastForward {
         let is_repeated = matches!(
             record.fact,
             Fact::RequestsFailed(_)
+                | Fact::Proxy(ProxyFact::Loses(_))
                 | Fact::RaftRole { role: RaftRole::Candidate | RaftRole::Follower, leader: None, .. }
                 | Fact::Session { event: SessionEvent::Failed { .. }, .. }
         );
@@ -111,12 +110,6 @@ impl FastForward {
         self.changes_at(now, false);
     }
 
-    /// Notes a change, unless the fact only belongs to failed requests.
-    pub(crate) fn observe_extended(&mut self, record: &ExtendedRecord) {
-        if !matches!(record.fact, ExtendedFact::Proxy(ProxyFact::Loses(_))) {
-            self.changes_at(record.time, matches!(record.fact, ExtendedFact::Infrastructure { .. }));
-        }
-    }
 
     /// The time that was jumped over up to `now`.
     pub(super) fn skipped_until(&self, now: SimTime) -> SimDuration {
@@ -150,6 +143,12 @@ fn is_about_tasks(fact: &Fact) -> bool {
             | Fact::NodeUpdated { .. }
             | Fact::ServiceUpdated { .. }
             | Fact::ServiceUpdateStatus { .. }
+            | Fact::Proxy(_)
+            | Fact::OutOfMemory(_)
+            | Fact::MemoryInUse(_)
+            | Fact::Need(_)
+            | Fact::Data(_)
+            | Fact::Standalone(_)
     )
 }
 

@@ -16,8 +16,7 @@ use self::start::StartProgress;
 use super::SimulatedCluster;
 use crate::kernel::queue::TimerId;
 use crate::kernel::{Shared, SimDuration, SimTime, SortedMap, SortedSet, StateDigest};
-use crate::model::RunInput;
-use crate::model::{Absence, FactId, HostId, ServiceId, Task, TaskId};
+use crate::model::{Setup, Absence, FactId, HostId, ServiceId, Task, TaskId};
 use crate::protocol::{Effects, Event, NetworkOrder, ProgramTimer};
 use crate::worker::CheckSeries;
 
@@ -79,9 +78,10 @@ enum Finding {
 
 impl Programs {
     /// An empty table of programs, or `None` if no image of the set-up has needs or uses memory.
-    pub(super) fn of(setup: &RunInput) -> Option<Shared<Programs>> {
-        let mut programs = setup.programs.values();
-        programs.any(|program| !program.needs.is_empty() || !program.memory.is_none()).then(Shared::default)
+    pub(super) fn of(setup: &Setup) -> Option<Shared<Programs>> {
+        let has_needs = setup.needs.values().any(|needs| !needs.is_empty());
+        let uses_memory = setup.memory.values().any(|memory| !memory.is_none());
+        (has_needs || uses_memory).then(Shared::default)
     }
 
     fn get_mut(&mut self, task: TaskId) -> &mut RunningProgram {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::{LeaderAnswer, Power, SimulatedCluster, View};
 use crate::kernel::SimDuration;
-use crate::model::{ExtendedFact, FactId, HostId, NetworkId, ProxyProblem, ServiceId, TaskId};
+use crate::model::{Fact, FactId, HostId, NetworkId, ProxyProblem, ServiceId, TaskId};
 use crate::node::Engine;
 use crate::protocol::{Effects, Event, NetworkOrder};
 use crate::proxy::{Destination, Informant, ListedService, Owner, RunningProxy, Surroundings, catalog};
@@ -49,7 +49,7 @@ impl SimulatedCluster {
         order: &NetworkOrder,
         effects: &mut Effects,
     ) {
-        if self.omits_proxies || self.setup.proxies().next().is_none() {
+        if self.omits_proxies || self.setup.proxies.values().next().is_none() {
             return;
         }
         let now = effects.now();
@@ -57,7 +57,7 @@ impl SimulatedCluster {
             capture.routes.set(now, *task, None);
         }
         if let NetworkOrder::Start { task, program, .. } = order
-            && let Some(setup) = self.setup.program(&program.image).proxy.as_ref()
+            && let Some(setup) = self.setup.proxy_of(&program.image)
             && setup.forwards()
             && !self.traffic.proxies.contains_key(task)
         {
@@ -141,7 +141,7 @@ impl SimulatedCluster {
         let has_changed = routes.is_some_and(|routes| !facts.is_empty() || proxy.differs_from(&routes));
         for fact in facts {
             effects.because(proxy.hindered_by.unwrap_or(proxy.started_by), |effects| {
-                effects.extended_fact(ExtendedFact::Proxy(fact))
+                effects.fact(Fact::Proxy(fact))
             });
         }
         if let Some(next) = proxy.next_poll {

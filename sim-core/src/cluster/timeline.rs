@@ -2,17 +2,28 @@
 use std::sync::Arc;
 
 use super::SimulatedCluster;
-use crate::model::setup::{TimelineEntry, Traffic};
-use crate::model::{Action, TrafficId};
+use crate::model::setup::{TimelineEntry, Traffic, Stimulus};
+use crate::model::{TrafficId, CommandId};
+use crate::kernel::SortedSet;
+
+/// What a run leaves out of its timeline, to show what that has caused.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Skipped {
+    /// The indices of whole entries.
+    pub(crate) entries: SortedSet<usize>,
+    /// Commands of entries that have others too.
+    pub(crate) commands: SortedSet<CommandId>,
+}
 
 impl SimulatedCluster {
     /// Adds an entry to the timeline. Returns its place.
     pub(crate) fn add_entry(&mut self, entry: TimelineEntry) -> u32 {
         let at = entry.at;
-        let index = Arc::make_mut(&mut self.setup).add_entry(entry);
+        let index = self.setup.timeline.len();
+        Arc::make_mut(&mut self.setup).timeline.push(entry);
         let place = u32::try_from(index).expect("a timeline has fewer than four billion entries");
         self.awaited.insert((at, place));
-        if let (_, Action::Commands { commands, .. }) = &self.setup.timeline[index] {
+        if let Stimulus::Commands { commands, .. } = &self.setup.timeline[index].stimulus {
             for typed in commands {
                 self.added_commands.insert(typed.id, Arc::clone(&typed.command));
             }
@@ -23,7 +34,7 @@ impl SimulatedCluster {
     /// Adds a source of requests that has not begun.
     pub(crate) fn add_traffic(&mut self, traffic: Traffic) -> TrafficId {
         let id = self.traffic.add_source(&traffic, self.seed);
-        Arc::make_mut(&mut self.setup).add_traffic(traffic);
+        Arc::make_mut(&mut self.setup).traffic.push(traffic);
         id
     }
 }

@@ -6,10 +6,7 @@ use super::host_table::HostTable;
 use super::{Power, SimulatedCluster};
 use crate::kernel::{Shared, SimDuration, SimTime, SortedSet};
 use crate::mesh::{Refusal, Target};
-use crate::model::{
-    BackendChange, BackendEvent, ExtendedFact, Fact, FactId, Failure, FaultKind, FaultLog, Heading, HostId,
-    NetworkId, ProxyFact, SwarmPort, TaskId, TrafficId, TransportProtocol,
-};
+use crate::model::{BackendChange, BackendEvent, Fact, FactId, Failure, Fault, FaultLog, Heading, HostId, NetworkId, ProxyFact, SwarmPort, TaskId, TrafficId, TransportProtocol};
 use crate::net::{Link, Net};
 use crate::protocol::{Effects, Event, NetworkOrder};
 use crate::store::Store;
@@ -64,8 +61,8 @@ impl SimulatedCluster {
             effects.set_cause(because);
             let fact = effects.fact(Fact::RequestsFailed(failed));
             if let Some(at_proxy) = at_proxy {
-                let more = ExtendedFact::Proxy(ProxyFact::Loses(at_proxy));
-                effects.because(fact, |effects| effects.extended_fact(more));
+                let more = Fact::Proxy(ProxyFact::Loses(at_proxy));
+                effects.because(fact, |effects| effects.fact(more));
             }
         }
         self.traffic.keep_answers(facts_before, effects.history.trace().count());
@@ -295,7 +292,7 @@ impl ClusterView for TrafficView<'_> {
         self.effects.history.trace().count()
     }
 
-    fn fault(&self, id: FactId) -> Option<&FaultKind> {
+    fn fault(&self, id: FactId) -> Option<&Fault> {
         self.faults.get(id).map(|fault| &*fault.kind)
     }
 

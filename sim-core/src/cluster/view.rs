@@ -20,10 +20,7 @@ use crate::model::details::{CommandDetails, DetailsByCommand};
 use crate::model::hindrance::Hindrance;
 use crate::model::obstacle::RestartRefusal;
 use crate::model::setup::Setup;
-use crate::model::{
-    CommandId, DockerCommand, Explanation, HostId, NodeId, ProxyProblem, ServiceId, Task, TaskId, TaskState,
-    TrafficId, TransportProtocol,
-};
+use crate::model::{CommandId, DockerCommand, Explanation, HostId, NodeId, ProxyProblem, ServiceId, Task, TaskId, TaskState, TrafficId, TransportProtocol};
 use crate::policy::PolicyExplanation;
 use crate::protocol::capture::Capture;
 use crate::protocol::{Effects, LogId};
@@ -75,7 +72,7 @@ impl<'a> View<'a> {
         &self.cluster.setup
     }
 
-    pub(crate) fn input(&self) -> &'a crate::model::RunInput {
+    pub(crate) fn shared_setup(&self) -> &'a Arc<Setup> {
         &self.cluster.setup
     }
 

@@ -9,7 +9,7 @@
 use super::Invariant;
 use crate::kernel::{SortedMap, SortedSet};
 use crate::manager::Manager;
-use crate::model::{CommandId, Event, EventRecord, Fact, FactId, HostId, ServiceId};
+use crate::model::{CommandId, Fact, FactRecord, FactId, HostId, ServiceId};
 use crate::protocol::StoreEntry;
 use crate::raft::{EntryData, EntryId, RaftId, Role, Term};
 use crate::store::ObjectChange;
@@ -99,14 +99,14 @@ impl Invariant for AcknowledgedWrites {
         self.check(host, manager)
     }
 
-    fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
-        if let Event::Core(&Fact::ServiceRemoved { service }) = record.fact {
+    fn after_fact(&mut self, record: &FactRecord) -> Result<(), String> {
+        if let Fact::ServiceRemoved { service } = record.fact {
             self.removed.insert(service);
         }
-        if let Event::Core(&Fact::Command { .. }) = record.fact {
+        if let Fact::Command { .. } = record.fact {
             self.running.insert(record.id, Written::default());
         }
-        if let Event::Core(&Fact::Answer { command, exit, .. }) = record.fact
+        if let Fact::Answer { command, exit, .. } = record.fact
             && let Some(written) = self.running.remove(&record.cause)
             && exit == 0
         {

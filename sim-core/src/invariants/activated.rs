@@ -4,9 +4,7 @@
 use super::Invariant;
 use crate::cluster::SimulatedCluster;
 use crate::kernel::{SortedMap, SortedSet};
-use crate::model::{
-    BackendEvent, ContainerEvent, Event, EventRecord, Fact, FactId, FaultKind, HostId, NetworkId, TaskId,
-};
+use crate::model::{BackendEvent, ContainerEvent, Fact, FactRecord, FactId, Fault, HostId, NetworkId, TaskId};
 
 /// How many disabled backends a sweep looks up in their load balancers.
 const SAMPLE: usize = 4;
@@ -24,14 +22,14 @@ pub(super) struct ActivatedBackends {
 }
 
 impl Invariant for ActivatedBackends {
-    fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
-        if let Event::Core(Fact::Container { task, host, event: ContainerEvent::Started }) = record.fact {
+    fn after_fact(&mut self, record: &FactRecord) -> Result<(), String> {
+        if let Fact::Container { task, host, event: ContainerEvent::Started } = &record.fact {
             self.owners.insert(*task, *host);
         }
-        if let Event::Fault(fault) = record.fact {
+        if let Fact::Fault { fault } = &record.fact {
             self.forget(fault, record.id);
         }
-        let Event::Core(Fact::Backends { host, network, event, tasks, .. }) = record.fact else {
+        let Fact::Backends { host, network, event, tasks, .. } = &record.fact else {
             return Ok(());
         };
         // Containers that run from the start have no fact of their own.
@@ -98,12 +96,12 @@ impl ActivatedBackends {
     }
 
     /// A restarted engine no longer knows which backends are disabled.
-    fn forget(&mut self, fault: &FaultKind, id: FactId) {
-        let (FaultKind::Crash { hosts }
-        | FaultKind::Kill { hosts, .. }
-        | FaultKind::LoseDisk { hosts }
-        | FaultKind::Stop { hosts }
-        | FaultKind::Restart { hosts }) = fault
+    fn forget(&mut self, fault: &Fault, id: FactId) {
+        let (Fault::Crash { hosts }
+        | Fault::Kill { hosts, .. }
+        | Fault::LoseDisk { hosts }
+        | Fault::Stop { hosts }
+        | Fault::Restart { hosts }) = fault
         else {
             return;
         };

@@ -5,7 +5,7 @@ use crate::cluster::{Host, Power, SimulatedCluster};
 use crate::gossip::PeerId;
 use crate::kernel::SortedSet;
 use crate::mesh::KnownBackend;
-use crate::model::{BackendEvent, Event, EventRecord, Fact, HostId, NetworkId, TaskId};
+use crate::model::{BackendEvent, Fact, FactRecord, HostId, NetworkId, TaskId};
 use crate::protocol::LogId;
 
 /// Sweeps after the last change of hosts, links or gossip processes. A node that was briefly gone has its
@@ -39,9 +39,9 @@ pub(super) struct KnownBackends {
 }
 
 impl Invariant for KnownBackends {
-    fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
+    fn after_fact(&mut self, record: &FactRecord) -> Result<(), String> {
         // A backend can come and go between two sweeps.
-        if let Event::Core(Fact::Backends { event: BackendEvent::Added, .. }) = record.fact {
+        if let Fact::Backends { event: BackendEvent::Added, .. } = &record.fact {
             self.unchanged_for = 0;
         }
         Ok(())

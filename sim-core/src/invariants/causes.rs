@@ -8,7 +8,7 @@
 
 use super::Invariant;
 use crate::kernel::{SimTime, SortedSet};
-use crate::model::{Event, EventRecord, Fact, FactId, Setup, TaskState};
+use crate::model::{Fact, FactRecord, FactId, Setup, TaskState};
 
 /// The earlier facts that the next one is compared with.
 #[derive(Clone, Debug)]
@@ -63,13 +63,13 @@ enum CauseOrigin {
 }
 
 impl Invariant for CauseChains {
-    fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
-        let EventRecord { id, time, cause, fact, .. } = record;
+    fn after_fact(&mut self, record: &FactRecord) -> Result<(), String> {
+        let FactRecord { id, time, cause, fact, .. } = record;
         self.follow(*id, *time)?;
         let is_root = *cause == FactId::START;
-        let is_fault = matches!(fact, Event::Fault(_));
-        self.has_uncaused_session |= is_root && matches!(fact, Event::Core(Fact::Session { .. }));
-        let fits = match origin(*fact) {
+        let is_fault = matches!(fact, Fact::Fault { .. });
+        self.has_uncaused_session |= is_root && matches!(fact, Fact::Session { .. });
+        let fits = match origin(fact) {
             CauseOrigin::Start => *id == FactId::START && is_root,
             CauseOrigin::Outside => cause < id && (is_root || (is_fault && self.faults.contains(cause))),
             CauseOrigin::SinceStart => cause < id,
@@ -89,15 +89,11 @@ impl Invariant for CauseChains {
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "all other facts are consequences")]
-fn origin(event: Event<'_>) -> CauseOrigin {
-    let fact = match event {
-        Event::Core(fact) => fact,
-        Event::Fault(_) | Event::Note(_) => return CauseOrigin::Outside,
-        _ => return CauseOrigin::SinceStart,
-    };
+fn origin(fact: &Fact) -> CauseOrigin {
     match fact {
         Fact::Start => CauseOrigin::Start,
-        Fact::Command { .. } | Fact::Traffic { .. } => CauseOrigin::Outside,
+        Fact::Command { .. } | Fact::Traffic { .. } | Fact::Fault { .. } | Fact::Note { .. } => CauseOrigin::Outside,
+        _ if fact.is_detail() => CauseOrigin::SinceStart,
         Fact::RaftRole { .. }
         | Fact::Leadership { .. }
         | Fact::Manager { .. }

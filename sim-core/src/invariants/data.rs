@@ -2,7 +2,7 @@
 
 use super::Invariant;
 use crate::kernel::SortedSet;
-use crate::model::{ContainerEvent, DataEvent, DataFact, Event, EventRecord, Fact, TaskId};
+use crate::model::{ContainerEvent, DataEvent, DataFact, Fact, FactRecord, TaskId};
 
 /// Follows the facts about containers and their data.
 #[derive(Clone, Debug, Default)]
@@ -14,11 +14,11 @@ pub(super) struct OpenData {
 }
 
 impl Invariant for OpenData {
-    fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
-        if let Event::Data(fact) = record.fact {
+    fn after_fact(&mut self, record: &FactRecord) -> Result<(), String> {
+        if let Fact::Data(fact) = &record.fact {
             return self.after_data(fact);
         }
-        let Event::Core(&Fact::Container { task, event, .. }) = record.fact else { return Ok(()) };
+        let Fact::Container { task, event, .. } = record.fact else { return Ok(()) };
         if event == ContainerEvent::Started {
             self.ended.remove(&task);
             self.refused.remove(&task);

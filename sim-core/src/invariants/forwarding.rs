@@ -8,7 +8,7 @@ pub(super) struct Forwarding;
 
 impl Invariant for Forwarding {
     fn sweep(&mut self, cluster: &SimulatedCluster) -> Result<(), String> {
-        if cluster.setup.proxies().next().is_none() {
+        if cluster.setup.proxies.values().next().is_none() {
             return Ok(());
         }
         if let Some(task) = cluster.traffic.proxies.keys().find(|task| !cluster.traffic.runs(**task)) {

@@ -1,7 +1,7 @@
 //! Nothing is pulled on a host whose disk is full, and a manager whose log is torn does not lead.
 use super::Invariant;
 use crate::kernel::{SortedMap, SortedSet};
-use crate::model::{ContainerEvent, Event, EventRecord, Fact, FactId, FaultKind, HostId, ManagerEvent};
+use crate::model::{ContainerEvent, Fact, FactRecord, FactId, Fault, HostId, ManagerEvent, InfrastructureEvent};
 
 /// Follows the faults of disks.
 #[derive(Clone, Debug, Default)]
@@ -14,32 +14,31 @@ pub(super) struct FullDisks {
 
 impl Invariant for FullDisks {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other events are not about disks")]
-    fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
-        match record.fact {
-            Event::Core(Fact::Container { task, host, event: ContainerEvent::Pulling }) => {
+    fn after_fact(&mut self, record: &FactRecord) -> Result<(), String> {
+        match &record.fact {
+            Fact::Container { task, host, event: ContainerEvent::Pulling } => {
                 if let Some(fault) = self.full.get(host) {
                     return Err(format!(
                         "{host:?} pulls for {task:?}, although {fault:?} has filled its disk"
                     ));
                 }
             }
-            Event::Core(Fact::Leadership { host, active: true }) if self.torn.contains(host) => {
+            Fact::Leadership { host, active: true } if self.torn.contains(host) => {
                 return Err(format!("{host:?} leads with a torn log"));
             }
             // A manager that joins or creates a swarm has a new log.
-            Event::Core(&Fact::Manager { host, event: ManagerEvent::Started })
-            | Event::LogRepaired { host } => {
-                self.torn.remove(&host);
+            Fact::Manager { host, event: ManagerEvent::Started } | Fact::Infrastructure(InfrastructureEvent::LogRepaired { host }) => {
+                self.torn.remove(host);
             }
-            Event::LogTorn { host, .. } => {
-                self.torn.insert(host);
+            Fact::Infrastructure(InfrastructureEvent::LogTorn { host, .. }) => {
+                self.torn.insert(*host);
             }
-            Event::Fault(FaultKind::DiskFull { hosts, .. }) => {
+            Fact::Fault { fault } if let Fault::DiskFull { hosts, .. } = &**fault => {
                 for host in hosts {
                     self.full.insert(*host, record.id);
                 }
             }
-            Event::Fault(FaultKind::FreeDisk { hosts } | FaultKind::LoseDisk { hosts }) => {
+            Fact::Fault { fault } if let Fault::FreeDisk { hosts } | Fault::LoseDisk { hosts } = &**fault => {
                 self.full.retain(|host, _| !hosts.contains(host));
             }
             _ => {}

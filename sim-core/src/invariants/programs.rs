@@ -2,9 +2,7 @@
 
 use super::Invariant;
 use crate::kernel::SortedSet;
-use crate::model::{
-    ContainerEvent, Event, EventRecord, Fact, NeedFact, NeedReaction, OomKill, OomScope, Setup, TaskId,
-};
+use crate::model::{ContainerEvent, Fact, FactRecord, NeedFact, NeedReaction, OomKill, OomScope, Setup, TaskId};
 
 /// Follows the facts about needs and memory.
 #[derive(Clone, Debug, Default)]
@@ -18,8 +16,11 @@ pub(super) struct Programs {
 }
 
 impl Invariant for Programs {
-    fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
-        let Event::Core(fact) = record.fact else { return self.after_other(record.fact) };
+    fn after_fact(&mut self, record: &FactRecord) -> Result<(), String> {
+        let fact = &record.fact;
+        if fact.is_detail() || matches!(fact, Fact::Fault { .. } | Fact::Note { .. }) {
+            return self.after_other(fact);
+        }
         let killed = self.killed.take();
         let Fact::Container { task, event, .. } = *fact else {
             return killed.map_or(Ok(()), |task| Err(format!("{task:?} survives its kill")));
@@ -39,11 +40,11 @@ impl Invariant for Programs {
 
 impl Programs {
     pub(super) fn new(setup: &Setup) -> Self {
-        Programs { evaluates_checks: setup.evaluates_checks(), ..Programs::default() }
+        Programs { evaluates_checks: setup.evaluates_checks, ..Programs::default() }
     }
 
-    fn after_other(&mut self, event: Event<'_>) -> Result<(), String> {
-        if let Event::Need(event) = event {
+    fn after_other(&mut self, fact: &Fact) -> Result<(), String> {
+        if let Fact::Need(event) = fact {
             match event {
                 NeedFact::Missing(missing)
                     if self.evaluates_checks && missing.reaction != NeedReaction::FailsCheck =>
@@ -54,7 +55,7 @@ impl Programs {
                 NeedFact::Met { task, .. } | NeedFact::MetInCheck { task } => self.lacking.remove(task),
             };
         }
-        let Event::OutOfMemory(kill) = event else { return Ok(()) };
+        let Fact::OutOfMemory(kill) = fact else { return Ok(()) };
         let OomKill { task, scope, available_bytes, used_bytes, is_child, .. } = *kill;
         self.killed = (!is_child).then_some(task);
         if scope == OomScope::Container && used_bytes < available_bytes {

@@ -5,7 +5,7 @@ use super::Invariant;
 use crate::cluster::SimulatedCluster;
 use crate::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use crate::model::setup::Origin;
-use crate::model::{ContainerEvent, Event, EventRecord, Fact, IdMap, ObjectId, TaskId, TrafficId};
+use crate::model::{ContainerEvent, Fact, FactRecord, IdMap, ObjectId, TaskId, TrafficId};
 use crate::traffic::{Counts, Tally};
 
 /// The shortest interval at which all seconds of a run are summed. It grows with the run, because the sum costs ever more, and a
@@ -31,11 +31,11 @@ pub(super) struct Requests {
 }
 
 impl Invariant for Requests {
-    fn after_fact(&mut self, record: &EventRecord<'_>) -> Result<(), String> {
-        if let Event::Core(Fact::RequestsFailed(failed)) = record.fact {
+    fn after_fact(&mut self, record: &FactRecord) -> Result<(), String> {
+        if let Fact::RequestsFailed(failed) = &record.fact {
             *self.reported.entry(failed.traffic).or_default() += failed.count;
         }
-        if let Event::Core(Fact::Container { task, event, .. }) = record.fact {
+        if let Fact::Container { task, event, .. } = &record.fact {
             if matches!(event, ContainerEvent::Exited { .. } | ContainerEvent::Lost) {
                 self.ended.insert(*task, record.time);
             } else if *event == ContainerEvent::Started {
@@ -112,7 +112,7 @@ impl Requests {
             let is_late = |end: &&SimTime| **end < self.looked && self.looked.since(self.hindered) > timeout;
             // An answer can wait at a proxy.
             if let Some(end) = self.ended.get(&task).filter(is_late)
-                && cluster.setup.proxies().next().is_none()
+                && cluster.setup.proxies.values().next().is_none()
             {
                 return Err(format!(
                     "{task:?} has answered {id:?} since {}, but ended at {end}",

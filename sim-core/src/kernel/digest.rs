@@ -118,6 +118,12 @@ impl Digest {
         self.bytes(text.as_bytes());
     }
 
+    /// Adds a text, and then a byte that no text contains.
+    pub fn terminated_text(&mut self, text: &str) {
+        self.write_str(text).expect("writing to a digest cannot fail");
+        self.u8(END_OF_TEXT);
+    }
+
     /// Adds the `Debug` text of a value. Meant for values with many fields that are rarely hashed.
     pub fn debug(&mut self, value: &impl fmt::Debug) {
         write!(self, "{value:?}").expect("writing to a digest cannot fail");

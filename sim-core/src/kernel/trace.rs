@@ -63,9 +63,23 @@ impl<F: StateDigest> Trace<F> {
         id
     }
 
-    /// Numbers and hashes a fact, which may be of another type, and leaves it to the caller to pass it on.
+    /// Adds a fact that is hashed as two records, the first of which causes the second. It gets the number of the first.
+    pub(crate) fn add_as_pair(
+        &mut self,
+        time: SimTime,
+        cause: FactId,
+        fact: F,
+        (first, second): (impl StateDigest, impl StateDigest),
+    ) -> FactId {
+        let id = self.number(time, cause, None, first).id;
+        self.number(time, id, None, second);
+        self.fresh.push(Record { id, time, cause, commit: None, fact });
+        id
+    }
+
+    /// Numbers and hashes a record.
     #[inline]
-    pub(crate) fn number<G: StateDigest>(
+    fn number<G: StateDigest>(
         &mut self,
         time: SimTime,
         cause: FactId,

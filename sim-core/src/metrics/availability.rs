@@ -12,10 +12,7 @@ use super::{MetricContext, ObjectIndex};
 use crate::kernel::{BitSet, SimTime, SortedSet};
 use crate::model::setup::by_image;
 use crate::model::spec::RestartCondition;
-use crate::model::{
-    AppliedFault, Availability, ContainerEvent, Event, EventRecord, Fact, FactId, HostId, IdMap, NeedFact,
-    NodeId, NodeState, ServiceId, TaskId, TaskSpec, TaskState,
-};
+use crate::model::{AppliedFault, Availability, ContainerEvent, Fact, FactRecord, FactId, HostId, IdMap, NeedFact, NodeId, NodeState, ServiceId, TaskId, TaskSpec, TaskState};
 use crate::store::Store;
 use crate::worker::has_health_check;
 
@@ -175,45 +172,19 @@ impl AvailabilityTracker {
         }
     }
 
-    /// Processes an event that the index knows already. `store` returns the store that contains its object.
+    /// Processes a fact that the index knows already. `store` returns the store that contains its object. What faults do to
+    /// containers has facts of its own, except for a freeze: see `set_frozen`.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no replica")]
     pub(super) fn event<'a>(
         &mut self,
-        record: &EventRecord<'_>,
-        context: MetricContext<'_>,
-        store: impl Fn() -> Option<&'a Store>,
-    ) {
-        match record.fact {
-            Event::Core(fact) => self.fact(record, fact, context, store),
-            Event::Need(NeedFact::Met { task, .. }) => self.needs_met(*task, record.time, context.objects),
-            // What these do to containers has facts of its own. A freeze has none: see `set_frozen`.
-            Event::Fault(_)
-            | Event::Note(_)
-            | Event::DiskNotFull { .. }
-            | Event::NoSpace { .. }
-            | Event::LogTorn { .. }
-            | Event::LogRepaired { .. }
-            | Event::TokenExpired { .. }
-            | Event::DataPathPort { .. }
-            | Event::Proxy(_)
-            | Event::OutOfMemory(_)
-            | Event::MemoryInUse(_)
-            | Event::Need(_)
-            | Event::Standalone(_)
-            | Event::Data(_) => {}
-        }
-    }
-
-    #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no replica")]
-    fn fact<'a>(
-        &mut self,
-        record: &EventRecord<'_>,
-        fact: &Fact,
+        record: &FactRecord,
         context: MetricContext<'_>,
         store: impl Fn() -> Option<&'a Store>,
     ) {
         let objects = context.objects;
-        match fact {
+        match &record.fact {
             Fact::Start => self.adopt(record, objects, store()),
+            Fact::Need(NeedFact::Met { task, .. }) => self.needs_met(*task, record.time, objects),
             Fact::Container { task, host, event } => {
                 if *event == ContainerEvent::Started && !self.tasks.contains(*task) {
                     self.track(*task, objects, store());
@@ -296,7 +267,7 @@ impl AvailabilityTracker {
     }
 
     /// Adds the tasks that a cluster has from the start. Those that run are healthy and listen.
-    fn adopt(&mut self, start: &EventRecord<'_>, objects: &ObjectIndex, store: Option<&Store>) {
+    fn adopt(&mut self, start: &FactRecord, objects: &ObjectIndex, store: Option<&Store>) {
         self.review_all(objects);
         for (task, _) in objects.tasks() {
             self.track(task, objects, store);
@@ -331,7 +302,7 @@ impl AvailabilityTracker {
     }
 
     /// Notes why the managers no longer want a task. That they give up one on a lost node is not on purpose.
-    fn retire(&mut self, id: TaskId, record: &EventRecord<'_>, context: MetricContext<'_>) {
+    fn retire(&mut self, id: TaskId, record: &FactRecord, context: MetricContext<'_>) {
         let objects = context.objects;
         let node = objects.task(id).and_then(|task| task.node).and_then(|id| Some((id, objects.node(id)?)));
         let (Some(task), Some((node, entry))) = (self.tasks.get_mut(id), node) else { return };
@@ -349,7 +320,7 @@ impl AvailabilityTracker {
 
     fn container_event(
         &mut self,
-        record: &EventRecord<'_>,
+        record: &FactRecord,
         id: TaskId,
         host: HostId,
         event: ContainerEvent,
@@ -370,12 +341,11 @@ impl AvailabilityTracker {
         }
     }
 
-    fn start_container(&mut self, record: &EventRecord<'_>, id: TaskId, host: HostId, objects: &ObjectIndex) {
+    fn start_container(&mut self, record: &FactRecord, id: TaskId, host: HostId, objects: &ObjectIndex) {
         let Some(task) = self.tasks.get_mut(id) else { return };
-        let (now, is_new) = (record.time, record.fact != Event::Core(&Fact::Start));
+        let (now, is_new) = (record.time, record.fact != Fact::Start);
         let profile = objects.images.profile(&task.spec.container.image, host);
-        let waits = by_image(&objects.programs, &task.spec.container.image)
-            .is_some_and(|program| !program.needs.start.is_empty());
+        let waits = by_image(&objects.needs, &task.spec.container.image).is_some_and(|needs| !needs.start.is_empty());
         // A container that is started again is unmanaged, and no load balancer sends it requests.
         let is_unmanaged = std::mem::replace(&mut task.has_started, true);
         let listens_at = if waits { SimTime::FAR_FUTURE } else { now + profile.server.listens_after };
@@ -405,7 +375,7 @@ impl AvailabilityTracker {
 
     fn end_container(
         &mut self,
-        record: &EventRecord<'_>,
+        record: &FactRecord,
         id: TaskId,
         event: ContainerEvent,
         context: MetricContext<'_>,

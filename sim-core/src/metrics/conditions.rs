@@ -3,7 +3,7 @@ use std::ops::Range;
 
 use super::ObjectIndex;
 use crate::kernel::SimTime;
-use crate::model::{AppliedFault, FactId, FaultKind, HostId, NodeRole, Place};
+use crate::model::{AppliedFault, FactId, Fault, HostId, NodeRole, Place};
 
 /// The faults and repairs up to some moment.
 #[derive(Clone, Copy)]
@@ -33,10 +33,10 @@ impl<'a> Conditions<'a> {
         let (mut frozen, mut ended) = (None, None);
         for fault in self.since_last_start(host).iter().filter(|fault| fault.kind.hosts().contains(&host)) {
             match *fault.kind {
-                FaultKind::Freeze { .. } if ended.is_none() => frozen = frozen.or(Some(fault)),
-                FaultKind::Thaw { .. } => frozen = None,
-                FaultKind::Restart { .. } if ended.is_some() => (frozen, ended) = (None, None),
-                _ if matches!(fault.kind.repair(), Some(FaultKind::Restart { .. })) => {
+                Fault::Freeze { .. } if ended.is_none() => frozen = frozen.or(Some(fault)),
+                Fault::Thaw { .. } => frozen = None,
+                Fault::Restart { .. } if ended.is_some() => (frozen, ended) = (None, None),
+                _ if matches!(fault.kind.repair(), Some(Fault::Restart { .. })) => {
                     ended = ended.or(Some(fault));
                 }
                 _ => {}
@@ -51,9 +51,9 @@ impl<'a> Conditions<'a> {
         for (index, fault) in
             self.faults.iter().enumerate().rev().filter(|(_, fault)| fault.kind.hosts().contains(&host))
         {
-            if matches!(*fault.kind, FaultKind::Restart { .. }) {
+            if matches!(*fault.kind, Fault::Restart { .. }) {
                 restart = Some(index);
-            } else if let (Some(restart), Some(FaultKind::Restart { .. })) = (restart, fault.kind.repair()) {
+            } else if let (Some(restart), Some(Fault::Restart { .. })) = (restart, fault.kind.repair()) {
                 return &self.faults[restart + 1..];
             }
         }
@@ -101,7 +101,7 @@ impl<'a> Conditions<'a> {
     /// The fault that has last begun or ended, of one host or else of any host or link.
     #[must_use]
     pub fn latest(self, host: Option<HostId>) -> Option<&'a AppliedFault> {
-        let hits = |kind: &FaultKind| match host {
+        let hits = |kind: &Fault| match host {
             Some(host) => kind.hosts().contains(&host),
             None => !kind.hosts().is_empty() || !kind.links().is_empty(),
         };
@@ -124,7 +124,7 @@ impl<'a> Conditions<'a> {
             });
         let is_slow = |slow: &&AppliedFault| {
             let is_in_force = |host: &HostId| self.around(*host).iter().any(|fault| fault.id == slow.id);
-            matches!(*slow.kind, FaultKind::SlowDisk { .. }) && slow.kind.hosts().iter().any(is_in_force)
+            matches!(*slow.kind, Fault::SlowDisk { .. }) && slow.kind.hosts().iter().any(is_in_force)
         };
         spares_managers.then(|| self.faults.iter().rfind(is_slow))?
     }
@@ -165,7 +165,7 @@ impl<'a> Conditions<'a> {
 
     /// The oldest fault that a repair at this moment would end.
     fn ended_by(self, repair: &AppliedFault) -> Option<&'a AppliedFault> {
-        if let FaultKind::Restart { hosts } | FaultKind::Thaw { hosts } = &*repair.kind {
+        if let Fault::Restart { hosts } | Fault::Thaw { hosts } = &*repair.kind {
             return hosts.iter().filter_map(|host| self.of_host(*host)).min_by_key(|fault| fault.id);
         }
         let is_ended = |fault: &&AppliedFault| match repair.ends {
@@ -219,7 +219,7 @@ impl<'a> Conditions<'a> {
     pub(super) fn cut_between(self, hosts: [HostId; 2]) -> Option<&'a AppliedFault> {
         self.between(hosts)
             .into_iter()
-            .find(|fault| matches!(*fault.kind, FaultKind::Cut { one_way: false, .. }))
+            .find(|fault| matches!(*fault.kind, Fault::Cut { one_way: false, .. }))
     }
 
     pub(super) fn managers(self) -> impl Iterator<Item = HostId> {

@@ -1,6 +1,6 @@
 //! Number of leadership changes.
 use super::{Metric, MetricContext, MetricKind, Reading, RunEnd, Source};
-use crate::model::{Event, EventRecord, Fact};
+use crate::model::{Fact, FactRecord};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "leader_changes_total",
@@ -13,8 +13,8 @@ pub(super) const KIND: MetricKind = MetricKind {
 struct LeaderChanges(u64);
 
 impl Metric for LeaderChanges {
-    fn event(&mut self, record: &EventRecord<'_>, _context: MetricContext<'_>) {
-        self.0 += u64::from(matches!(record.fact, Event::Core(Fact::Leadership { active: true, .. })));
+    fn event(&mut self, record: &FactRecord, _context: MetricContext<'_>) {
+        self.0 += u64::from(matches!(record.fact, Fact::Leadership { active: true, .. }));
     }
 
     fn read(&self, _end: &RunEnd<'_>) -> Vec<Reading> {

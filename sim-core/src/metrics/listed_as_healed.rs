@@ -8,7 +8,7 @@
 
 use super::{Label, Metric, MetricContext, MetricKind, Reading, RunEnd, Source, keys};
 use crate::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
-use crate::model::{Event, EventRecord, Fact, FactId, IdMap, NodeState, ServiceId, ServiceMode, Subject};
+use crate::model::{Fact, FactRecord, FactId, IdMap, NodeState, ServiceId, ServiceMode, Subject};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: keys::TIME_UNTIL_LISTED_AS_HEALED,
@@ -30,8 +30,8 @@ struct ListedAsHealed {
 }
 
 impl Metric for ListedAsHealed {
-    fn event(&mut self, record: &EventRecord<'_>, context: MetricContext<'_>) {
-        if let Event::Core(&Fact::NodeStatus { to: NodeState::Down, .. }) = record.fact {
+    fn event(&mut self, record: &FactRecord, context: MetricContext<'_>) {
+        if let Fact::NodeStatus { to: NodeState::Down, .. } = record.fact {
             self.losses.insert(record.id);
         }
         let Some(id) = service_of(record, context) else { return };
@@ -39,14 +39,14 @@ impl Metric for ListedAsHealed {
         let before = self.missing.insert(id, missing).unwrap_or(0);
         // During an update, a lost task may have been missing already.
         let takes_a_task = || {
-            matches!(record.fact, Event::Core(Fact::TaskDesired { .. }))
+            matches!(record.fact, Fact::TaskDesired { .. })
                 && self.losses.contains(&record.cause)
         };
         if missing > before || missing > 0 && takes_a_task() {
             self.recovery(id, record, context);
         }
         let is_intended =
-            matches!(record.fact, Event::Core(Fact::ServiceUpdated { .. } | Fact::ServiceRemoved { .. }));
+            matches!(record.fact, Fact::ServiceUpdated { .. } | Fact::ServiceRemoved { .. });
         if is_intended && missing == 0 {
             self.open.remove(&id);
         }
@@ -78,8 +78,8 @@ impl Metric for ListedAsHealed {
 
 impl ListedAsHealed {
     /// Handles a fact that leaves more tasks missing, whether or not a fault caused it.
-    fn recovery(&mut self, id: ServiceId, record: &EventRecord<'_>, context: MetricContext<'_>) {
-        if !matches!(record.fact, Event::Core(Fact::TaskState { .. } | Fact::TaskDesired { .. })) {
+    fn recovery(&mut self, id: ServiceId, record: &FactRecord, context: MetricContext<'_>) {
+        if !matches!(record.fact, Fact::TaskState { .. } | Fact::TaskDesired { .. }) {
             return;
         }
         let Some(fault) = context.fault_of_loss(record) else { return };
@@ -97,9 +97,11 @@ impl ListedAsHealed {
 }
 
 /// The service whose number of missing tasks a fact may change.
-fn service_of(record: &EventRecord<'_>, context: MetricContext<'_>) -> Option<ServiceId> {
-    let Event::Core(fact) = record.fact else { return None };
-    match fact.subject() {
+fn service_of(record: &FactRecord, context: MetricContext<'_>) -> Option<ServiceId> {
+    if record.fact.is_detail() {
+        return None;
+    }
+    match record.fact.subject() {
         Subject::Task(task) => context.objects.task(task)?.service,
         Subject::Service(service) => Some(service),
         Subject::Run

@@ -6,10 +6,7 @@ use crate::kernel::SortedMap;
 use crate::model::command::DockerCommand;
 use crate::model::command::created::created_services;
 use crate::model::setup::{Setup, Stimulus, Traffic};
-use crate::model::{
-    CommandId, ContainerAction, FaultKind, HostId, IdMap, NoEffect, NodeId, ObjectId, Place, RegistryState,
-    ServiceId, Subject, TaskId, TrafficId, ZoneId,
-};
+use crate::model::{CommandId, ContainerAction, Fault, HostId, IdMap, NoEffect, NodeId, ObjectId, Place, RegistryState, ServiceId, Subject, TaskId, TrafficId, ZoneId};
 
 /// Names of hosts and zones, and the seed from which the text of ids is derived.
 #[derive(Clone, Debug)]
@@ -123,7 +120,8 @@ impl Names {
     }
 
     /// A fault in words: `crash of worker-2`.
-    pub(crate) fn fault_name(&self, fault: &FaultKind) -> String {
+    #[must_use]
+    pub fn fault(&self, fault: &Fault) -> String {
         let target = if let [(from, to, one_way), others @ ..] = &fault.links()[..] {
             let more = if others.is_empty() {
                 String::new()
@@ -131,63 +129,63 @@ impl Names {
                 format!(" and on {} more links", others.len())
             };
             self.link(*from, *to, *one_way) + &more
-        } else if let FaultKind::KillTask { task } | FaultKind::ByHand { task, .. } = fault {
+        } else if let Fault::KillTask { task } | Fault::ByHand { task, .. } = fault {
             task.clone()
         } else {
             self.enumerate(fault.hosts())
         };
-        self.fault_name_on(fault, &target)
+        self.fault_on(fault, &target)
     }
 
     /// A fault in words, with `target` for its hosts, its task or its link.
-    pub(crate) fn fault_name_on(&self, fault: &FaultKind, target: &str) -> String {
+    fn fault_on(&self, fault: &Fault, target: &str) -> String {
         match fault {
-            FaultKind::Crash { .. } => format!("crash of {target}"),
-            FaultKind::LoseDisk { .. } => format!("loss of the disk of {target}"),
-            FaultKind::Kill { containers_survive: false, .. } => format!("SIGKILL to the engine on {target}"),
-            FaultKind::Kill { containers_survive: true, .. } => {
+            Fault::Crash { .. } => format!("crash of {target}"),
+            Fault::LoseDisk { .. } => format!("loss of the disk of {target}"),
+            Fault::Kill { containers_survive: false, .. } => format!("SIGKILL to the engine on {target}"),
+            Fault::Kill { containers_survive: true, .. } => {
                 format!("SIGKILL to the engine on {target}, whose containers survive")
             }
-            FaultKind::Stop { .. } => format!("shutdown of the engine on {target}"),
-            FaultKind::Restart { .. } => format!("restart of {target}"),
-            FaultKind::Readdress { host, address } => {
+            Fault::Stop { .. } => format!("shutdown of the engine on {target}"),
+            Fault::Restart { .. } => format!("restart of {target}"),
+            Fault::Readdress { host, address } => {
                 format!("new address {address} of {}", self.host(*host))
             }
-            FaultKind::Freeze { .. } => format!("freeze of {target}"),
-            FaultKind::Thaw { .. } => format!("thaw of {target}"),
-            FaultKind::Cut { .. } => format!("cut {target}"),
-            FaultKind::Heal { .. } => format!("recovery of the network {target}"),
-            FaultKind::Slow { by, .. } => format!("delay of {by} {target}"),
-            FaultKind::Loss { rate, .. } => format!("loss of {rate} {target}"),
-            FaultKind::Block { port, .. } => format!("block of port {} {target}", port.number()),
-            FaultKind::GossipLoss { rate, .. } => {
+            Fault::Freeze { .. } => format!("freeze of {target}"),
+            Fault::Thaw { .. } => format!("thaw of {target}"),
+            Fault::Cut { .. } => format!("cut {target}"),
+            Fault::Heal { .. } => format!("recovery of the network {target}"),
+            Fault::Slow { by, .. } => format!("delay of {by} {target}"),
+            Fault::Loss { rate, .. } => format!("loss of {rate} {target}"),
+            Fault::Block { port, .. } => format!("block of port {} {target}", port.number()),
+            Fault::GossipLoss { rate, .. } => {
                 format!("loss of {rate} of the gossip {target}")
             }
-            FaultKind::KillTask { .. } => format!("SIGKILL to the container of {target}"),
-            FaultKind::ByHand { action: ContainerAction::Stop(_), .. } => {
+            Fault::KillTask { .. } => format!("SIGKILL to the container of {target}"),
+            Fault::ByHand { action: ContainerAction::Stop(_), .. } => {
                 format!("`docker stop` for the container of {target}")
             }
-            FaultKind::ByHand { action: ContainerAction::Restart(_), .. } => {
+            Fault::ByHand { action: ContainerAction::Restart(_), .. } => {
                 format!("`docker restart` for the container of {target}")
             }
-            FaultKind::ByHand { action: ContainerAction::Signal(signal), .. } => {
+            Fault::ByHand { action: ContainerAction::Signal(signal), .. } => {
                 format!("SIG{} to the container of {target}", signal.name())
             }
-            FaultKind::Push { image } => format!("push of another image as {image}"),
-            FaultKind::Registry { name, state } => match state {
+            Fault::Push { image } => format!("push of another image as {image}"),
+            Fault::Registry { name, state } => match state {
                 RegistryState::Well => format!("recovery of the registry {name}"),
                 RegistryState::Slow(by) => format!("delay of {by} at the registry {name}"),
                 RegistryState::Away => format!("outage of the registry {name}"),
                 RegistryState::Closed => format!("refused connections at the registry {name}"),
             },
-            FaultKind::DiskFull { .. } => format!("full disk of {target}"),
-            FaultKind::FreeDisk { .. } => format!("cleanup of the disk of {target}"),
-            FaultKind::BlockPackets(rule) => format!("block of {} {target}", rule.packets.name()),
-            FaultKind::UnblockPackets(rule) => {
+            Fault::DiskFull { .. } => format!("full disk of {target}"),
+            Fault::FreeDisk { .. } => format!("cleanup of the disk of {target}"),
+            Fault::BlockPackets(rule) => format!("block of {} {target}", rule.packets.name()),
+            Fault::UnblockPackets(rule) => {
                 format!("end of the block of {} {target}", rule.packets.name())
             }
-            FaultKind::SlowDisk { .. } if fault.is_repair() => format!("end of the disk delay on {target}"),
-            FaultKind::SlowDisk { by, .. } => format!("disk delay of {by} on {target}"),
+            Fault::SlowDisk { .. } if fault.is_repair() => format!("end of the disk delay on {target}"),
+            Fault::SlowDisk { by, .. } => format!("disk delay of {by} on {target}"),
         }
     }
 

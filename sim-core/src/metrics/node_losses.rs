@@ -6,9 +6,7 @@
 use super::conditions::Conditions;
 use super::{MetricContext, ObjectIndex};
 use crate::kernel::{Ppm, SimDuration, SimTime};
-use crate::model::{
-    AppliedFault, Fact, FactId, FactRecord, FaultKind, HostId, IdMap, NodeId, NodeState, Place, SwarmPort,
-};
+use crate::model::{AppliedFault, Fact, FactId, FactRecord, Fault, HostId, IdMap, NodeId, NodeState, Place, SwarmPort};
 use crate::worker::DISPATCHER_TIMEOUT;
 
 const TOTAL_LOSS: Ppm = Ppm(1_000_000);
@@ -92,12 +90,12 @@ impl NodeLosses {
 
 /// True if a fault of the link between `client` and a manager keeps the client from getting any answer in time.
 #[expect(clippy::wildcard_enum_match_arm, reason = "other faults let heartbeats pass")]
-fn stops_heartbeats(fault: &FaultKind, client: HostId, objects: &ObjectIndex) -> bool {
+fn stops_heartbeats(fault: &Fault, client: HostId, objects: &ObjectIndex) -> bool {
     match *fault {
-        FaultKind::Cut { .. } => true,
-        FaultKind::Loss { rate, .. } => rate == TOTAL_LOSS,
-        FaultKind::Slow { by, one_way, .. } => by.times(if one_way { 1 } else { 2 }) >= DISPATCHER_TIMEOUT,
-        FaultKind::Block { from, one_way, port: SwarmPort::Management, .. } => {
+        Fault::Cut { .. } => true,
+        Fault::Loss { rate, .. } => rate == TOTAL_LOSS,
+        Fault::Slow { by, one_way, .. } => by.times(if one_way { 1 } else { 2 }) >= DISPATCHER_TIMEOUT,
+        Fault::Block { from, one_way, port: SwarmPort::Management, .. } => {
             !one_way || from == Place::Host(client) || objects.is_in(client, from)
         }
         _ => false,

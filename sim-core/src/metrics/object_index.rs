@@ -15,21 +15,16 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use self::containers::LiveContainers;
-pub use self::entries::{NodeEntry, ServiceEntry, TaskCounts, TaskEntry};
-pub use self::infrastructure::AllocatedNetwork;
-use super::ReachabilityChange;
-use super::Repetitions;
+use super::{ReachabilityChange, Repetitions};
 use super::names::Names;
 use crate::kernel::{BitSet, Shared, SimTime, SortedMap, SortedSet};
 use crate::model::details::DetailsByCommand;
-use crate::model::setup::{Images, Setup};
-use crate::model::{
-    AppliedFault, ContainerEvent, ExtendedFact, ExtendedRecord, Fact, FactId, FactRecord, FaultLog, HostId,
-    IdMap, ImageBehaviour, NetworkId, NodeId, Place, ProxyFact, ProxyFailure, Service, ServiceId,
-    ServiceMode, Subject, TaskId, TaskState,
-};
+use crate::model::setup::{Images, Setup, Needs};
+use crate::model::{AppliedFault, ContainerEvent, Fact, FactRecord, FactId, FaultLog, HostId, IdMap, NetworkId, NodeId, Place, ProxyFact, ProxyFailure, Service, ServiceId, ServiceMode, Subject, TaskId, TaskState};
 use crate::store::Store;
 use crate::volumes::Volumes;
+pub use self::entries::{NodeEntry, ServiceEntry, TaskCounts, TaskEntry};
+pub use self::infrastructure::AllocatedNetwork;
 
 /// All nodes, services and tasks that facts have reported.
 #[derive(Clone, Debug)]
@@ -50,7 +45,7 @@ pub struct ObjectIndex {
     networks: IdMap<NetworkId, String>,
     containers: LiveContainers,
     pub(super) images: Arc<Images>,
-    pub(super) programs: Arc<BTreeMap<String, ImageBehaviour>>,
+    pub(super) needs: Arc<BTreeMap<String, Needs>>,
     /// Number of nodes that are READY.
     ready: u64,
     /// Services whose counts or spec changed at this instant.
@@ -70,14 +65,10 @@ pub struct ObjectIndex {
     pub(crate) allocated_networks: Vec<AllocatedNetwork>,
     /// The reasons of failed and late requests, likewise.
     pub(crate) request_reasons: Arc<crate::traffic::reasons::RequestReasons>,
-    /// The extended facts, likewise.
-    pub(crate) extended_facts: Vec<ExtendedRecord>,
     /// The ledger of volumes, likewise.
     pub(crate) volumes: Shared<Volumes>,
     /// What is left out of the facts, likewise.
     pub(crate) repetitions: Repetitions,
-    /// The set-up, likewise.
-    pub(crate) setup: Option<Arc<Setup>>,
     /// What impact needs besides the metrics, likewise.
     pub(crate) impact_details: super::impact::ImpactDetails,
     /// What replicas and updates have waited for, likewise.
@@ -86,12 +77,6 @@ pub struct ObjectIndex {
     pub(crate) series: Option<Arc<super::time_series::SeriesData>>,
     /// The runs that have checked the causes of this one.
     pub(crate) counterfactuals: Option<Vec<super::counterfactual::Counterfactual>>,
-    /// What the run has not tested, if the runner of a scenario has listed that.
-    #[doc(hidden)]
-    pub untested: crate::model::setup::UserData,
-    /// Always empty. It stays because it was released.
-    #[doc(hidden)]
-    pub site_fixes: crate::model::setup::UserData,
     /// The zone of each host.
     zones: Arc<[Place]>,
     horizon: Option<SimTime>,
@@ -114,7 +99,7 @@ impl ObjectIndex {
             networks: IdMap::new(),
             containers: LiveContainers::default(),
             images: Arc::new(setup.images.clone()),
-            programs: Arc::new(crate::compat::setup::programs(setup)),
+            needs: Arc::new(setup.needs.clone()),
             ready: 0,
             touched: SortedSet::new(),
             touched_nodes: SortedSet::new(),
@@ -125,16 +110,12 @@ impl ObjectIndex {
             faults: FaultLog::default(),
             leader_lost: None,
             silencing_faults: SortedMap::new(),
-            extended_facts: Vec::new(),
             volumes: Shared::default(),
             repetitions: Repetitions::default(),
-            setup: None,
             impact_details: Default::default(),
             obstacles: Default::default(),
             series: None,
             counterfactuals: None,
-            untested: Default::default(),
-            site_fixes: Default::default(),
             zones: setup.hosts.values().map(|host| Place::Zone(host.zone)).collect(),
             horizon: None,
         }
@@ -162,10 +143,10 @@ impl ObjectIndex {
         &self.names
     }
 
-    /// The part of a proxy in the failed requests of a fact. It is only known once the run has ended.
+    /// All faults and repairs so far.
     #[must_use]
-    pub fn proxy_failure(&self, failed: FactId) -> Option<&ProxyFailure> {
-        proxy_failure(&self.extended_facts, failed)
+    pub fn faults(&self) -> &FaultLog {
+        &self.faults
     }
 
     /// The node with this id, if it was ever reported.
@@ -496,12 +477,6 @@ impl ObjectIndex {
     }
 }
 
-/// The part of a proxy in the failed requests of a fact, which is the next extended fact.
-pub(crate) fn proxy_failure(extended: &[ExtendedRecord], failed: FactId) -> Option<&ProxyFailure> {
-    let next = extended.get(extended.partition_point(|record| record.id < failed))?;
-    let ExtendedFact::Proxy(ProxyFact::Loses(failure)) = &next.fact else { return None };
-    (next.cause == failed).then_some(failure)
-}
 
 fn is_wanted(task: &TaskEntry, goal: TaskState) -> bool {
     let is_over = goal == TaskState::Complete && task.state > TaskState::Running;

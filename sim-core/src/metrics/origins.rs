@@ -1,5 +1,4 @@
 //! Traces facts back to the commands and faults that caused them.
-use crate::compat::events::{FaultRecord, is_fault_or_note};
 use crate::model::{Fact, FactId, FactRecord};
 
 /// Maps every fact to the command or fault that its chain of causes leads back to, if any.
@@ -8,7 +7,6 @@ pub struct Origins {
     /// By fact: index of its nearest origin plus one, or zero if its chain has none.
     origin_of: Numbers,
     origins: Vec<Origin>,
-    pub(crate) released: Vec<FaultRecord>,
 }
 
 /// A command, a fault or a note. A note by an author causes nothing.
@@ -57,10 +55,10 @@ impl Origins {
     pub fn learn(&mut self, record: &FactRecord) {
         if record.id.0 != self.origin_of.len() as u64 {
             assert!(record.id.0 > self.origin_of.len() as u64, "facts come in order");
-            // The ids in between are those of extended facts.
+            // The ids in between are those of details.
             (self.origin_of.len() as u64..record.id.0).for_each(|_| self.origin_of.push(0));
         }
-        if matches!(record.fact, Fact::Command { .. }) || is_fault_or_note(&record.fact) {
+        if matches!(record.fact, Fact::Command { .. } | Fact::Fault { .. } | Fact::Note { .. }) {
             return self.add_origin(record);
         }
         self.origin_of.push(self.origin_of.get(record.cause.0 as usize).unwrap_or(0));
@@ -68,9 +66,8 @@ impl Origins {
 
     #[cold]
     fn add_origin(&mut self, record: &FactRecord) {
-        let fault = is_fault_or_note(&record.fact).then_some(record.id).or(self.nearest_fault(record.cause));
+        let fault = record.fact.fault().map(|_| record.id).or(self.nearest_fault(record.cause));
         self.origins.push(Origin { id: record.id, fault });
-        self.released.extend(FaultRecord::of(record));
         self.origin_of
             .push(u32::try_from(self.origins.len()).expect("a run has fewer than four billion commands"));
     }

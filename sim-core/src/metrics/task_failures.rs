@@ -1,7 +1,7 @@
 //! Number of tasks of a service that failed: in reality, and as far as the managers know.
 use super::{Metric, MetricContext, MetricKind, Reading, RunEnd, Source, keys};
 use crate::kernel::BitSet;
-use crate::model::{ContainerEvent, Event, EventRecord, Fact, IdMap, ObjectId, ServiceId, TaskId, TaskState};
+use crate::model::{ContainerEvent, Fact, FactRecord, IdMap, ObjectId, ServiceId, TaskId, TaskState};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: keys::TASK_FAILURES,
@@ -28,12 +28,12 @@ struct TaskFailures {
 }
 
 impl Metric for TaskFailures {
-    fn event(&mut self, record: &EventRecord<'_>, context: MetricContext<'_>) {
-        if let Event::Core(&Fact::TaskState { task, to: TaskState::Failed | TaskState::Rejected, .. }) =
+    fn event(&mut self, record: &FactRecord, context: MetricContext<'_>) {
+        if let Fact::TaskState { task, to: TaskState::Failed | TaskState::Rejected, .. } =
             record.fact
         {
             self.count(task, context);
-        } else if let Event::Core(&Fact::Container { task, event, .. }) = record.fact
+        } else if let Fact::Container { task, event, .. } = record.fact
             && self.sees_containers
         {
             // The exit code of a task that the managers stop says nothing.

@@ -1,6 +1,6 @@
 //! Number of tasks of a service that started to run.
 use super::{Metric, MetricContext, MetricKind, Reading, RunEnd, Source};
-use crate::model::{Event, EventRecord, Fact, IdMap, ServiceId, TaskState};
+use crate::model::{Fact, FactRecord, IdMap, ServiceId, TaskState};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "task_starts_total",
@@ -13,8 +13,8 @@ pub(super) const KIND: MetricKind = MetricKind {
 struct TaskStarts(IdMap<ServiceId, u64>);
 
 impl Metric for TaskStarts {
-    fn event(&mut self, record: &EventRecord<'_>, context: MetricContext<'_>) {
-        let Event::Core(&Fact::TaskState { task, from, to: TaskState::Running, .. }) = record.fact else {
+    fn event(&mut self, record: &FactRecord, context: MetricContext<'_>) {
+        let Fact::TaskState { task, from, to: TaskState::Running, .. } = record.fact else {
             return;
         };
         let service = context.objects.task(task).and_then(|task| task.service);

@@ -3,7 +3,7 @@
 use super::conditions::Conditions;
 use super::{Label, Metric, MetricContext, MetricKind, Reading, RunEnd, Source};
 use crate::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
-use crate::model::{Event, EventRecord, Fact, FactId, HostId, NodeId, NodeState, SessionEvent};
+use crate::model::{Fact, FactRecord, FactId, HostId, NodeId, NodeState, SessionEvent};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "time_to_detect_ns",
@@ -22,13 +22,13 @@ struct TimeToDetect {
 }
 
 impl Metric for TimeToDetect {
-    fn event(&mut self, record: &EventRecord<'_>, context: MetricContext<'_>) {
-        if let Event::Core(&Fact::NodeFailed { host, .. }) = record.fact {
+    fn event(&mut self, record: &FactRecord, context: MetricContext<'_>) {
+        if let Fact::NodeFailed { host, .. } = record.fact {
             self.failed.insert(host);
-        } else if let Event::Core(&Fact::Session { host, event: SessionEvent::Registered }) = record.fact {
+        } else if let Fact::Session { host, event: SessionEvent::Registered } = record.fact {
             self.failed.remove(&host);
         }
-        let Event::Core(&Fact::NodeStatus { node, to: NodeState::Down, .. }) = record.fact else { return };
+        let Fact::NodeStatus { node, to: NodeState::Down, .. } = record.fact else { return };
         let failed =
             context.objects.node(node).map(|node| node.host).filter(|host| self.failed.contains(host));
         let fault_of_host = || Conditions::before(record.id, context.objects).latest(Some(failed?));

@@ -3,7 +3,7 @@
 use super::conditions::Conditions;
 use super::{Label, Metric, MetricContext, MetricKind, Reading, RunEnd, Source};
 use crate::kernel::{SimDuration, SimTime, SortedMap};
-use crate::model::{AppliedFault, Event, EventRecord, Fact, FactId, FaultKind, HostId, ManagerEvent};
+use crate::model::{AppliedFault, Fact, FactRecord, FactId, Fault, HostId, ManagerEvent, InfrastructureEvent};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "time_to_lead_ns",
@@ -52,33 +52,33 @@ impl TimeToLead {
 }
 
 impl Metric for TimeToLead {
-    fn event(&mut self, record: &EventRecord<'_>, context: MetricContext<'_>) {
-        if let Event::LogTorn { host, .. } = record.fact {
+    fn event(&mut self, record: &FactRecord, context: MetricContext<'_>) {
+        if let Fact::Infrastructure(InfrastructureEvent::LogTorn { host, .. }) = record.fact {
             let faults = Conditions::before(record.id, context.objects).around(host);
-            let full = faults.into_iter().find(|fault| matches!(*fault.kind, FaultKind::DiskFull { .. }));
+            let full = faults.into_iter().find(|fault| matches!(*fault.kind, Fault::DiskFull { .. }));
             full.into_iter().for_each(|fault| _ = self.stopped.insert(host, fault.id));
-        } else if let Event::LogRepaired { host } = record.fact {
+        } else if let Fact::Infrastructure(InfrastructureEvent::LogRepaired { host }) = record.fact {
             self.stopped.remove(&host);
-        } else if let Event::Core(&Fact::NodeFailed { host, .. }) = record.fact {
+        } else if let Fact::NodeFailed { host, .. } = record.fact {
             let fault = Conditions::before(record.id, context.objects).latest(Some(host));
             fault.into_iter().for_each(|fault| {
                 if self.failed.get(&host).is_none() {
                     self.failed.insert(host, (fault.id, fault.time));
                 }
             });
-        } else if let Event::Core(&Fact::Manager { host, event: ManagerEvent::Started, .. }) = record.fact {
+        } else if let Fact::Manager { host, event: ManagerEvent::Started, .. } = record.fact {
             self.failed.remove(&host);
         }
         // A leader that is ended does not step down.
         if context.objects.leader_lost.is_some_and(|(lost, _)| lost == record.id)
             && let Some(fatal) = context.fault_behind(record.id)
-            && matches!(fatal.kind.repair(), Some(FaultKind::Restart { .. }))
+            && matches!(fatal.kind.repair(), Some(Fault::Restart { .. }))
             && let Some(leader) =
                 self.leader.map(|(host, _)| host).or(fatal.kind.hosts().iter().min().copied())
         {
             self.starved_by = self.quorum_taken_by(leader, record.id, context);
         }
-        let Event::Core(&Fact::Leadership { host, active }) = record.fact else { return };
+        let Fact::Leadership { host, active } = record.fact else { return };
         let origin = context.fault_behind(record.id);
         if !active {
             // A leader that is cut off may step down after its successor has taken over.
@@ -91,7 +91,7 @@ impl Metric for TimeToLead {
                 let failed = self.failed.values().copied().max().filter(|(fault, _)| Some(*fault) > latest);
                 // A leader works on beside the slow disk of a follower, until a write needs that one.
                 let is_of_follower = |fault: &&AppliedFault| {
-                    matches!(*fault.kind, FaultKind::SlowDisk { .. })
+                    matches!(*fault.kind, Fault::SlowDisk { .. })
                         && !fault.kind.is_repair()
                         && !fault.kind.hosts().contains(&host)
                 };
@@ -133,13 +133,13 @@ impl Metric for TimeToLead {
             fault = fatal;
         }
         let mut since = fault.time;
-        if let FaultKind::DiskFull { .. } = *fault.kind {
+        if let Fault::DiskFull { .. } = *fault.kind {
             // A leader works on beside full disks, until a write fails or another fault ends it.
             let Some((lost, at)) = context.objects.leader_lost else { return };
             (fault, since) = (context.fault_behind(lost).unwrap_or(fault), at);
             fault = context.blamed(fault, record.id).unwrap_or(fault);
         }
-        if let FaultKind::Heal { .. } | FaultKind::Restart { .. } = *fault.kind
+        if let Fault::Heal { .. } | Fault::Restart { .. } = *fault.kind
             && let Some((_, at)) = context.objects.leader_lost
         {
             // A leader works on until the connections of the returning manager resume.

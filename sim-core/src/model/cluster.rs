@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::spec::Driver;
-use super::{ClusterId, Meta, NodeId};
+use super::{ClusterId, Meta, NodeId, Labels, RootCertificate};
 use crate::kernel::{SimDuration, StateDigest};
 
 /// The heartbeat period of an agent differs from the cluster's by up to this much (spec control-plane 6.3).
@@ -36,10 +36,46 @@ pub struct ClusterSpec {
     pub raft: RaftConfig,
     /// How long new certificates of nodes are valid. Default 90 days, also if it is zero.
     pub certificate_validity: SimDuration,
-    /// Log driver of tasks that specify none. Options that begin with `swarm-sim.extra.` are other settings of the swarm.
+    /// Log driver of tasks that specify none.
     pub default_log_driver: Option<Driver>,
     /// Whether a manager needs the unlock key after a restart.
     pub auto_lock: bool,
+
+    // The rest is kept and shown, but has no effect in the simulation.
+    /// The labels of the swarm.
+    pub labels: Labels,
+    /// Snapshots kept besides the current one.
+    pub keep_old_snapshots: u64,
+    /// The election timeout, in ticks.
+    pub election_tick: u64,
+    /// The time between two heartbeats of Raft, in ticks.
+    pub heartbeat_tick: u64,
+    /// The heartbeat period that a client has set, if it is too short to be simulated.
+    pub short_heartbeat_period: Option<SimDuration>,
+    /// A counter whose every change replaces the root certificate.
+    pub force_rotate: u64,
+    /// The root certificate.
+    pub root: RootCertificate,
+    /// Authorities outside the swarm.
+    pub external_cas: Vec<ExternalCa>,
+}
+
+/// A certificate authority outside the swarm, with the protocol `cfssl`. It is never asked.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ExternalCa {
+    /// Where signing requests would go.
+    pub url: String,
+    /// Options of the protocol.
+    pub options: Labels,
+    /// Its root certificate in PEM; empty for that of the swarm.
+    pub certificate: String,
+}
+
+impl RootCertificate {
+    /// The certificate of the swarm with these settings.
+    pub(crate) fn of(spec: Option<&ClusterSpec>) -> Self {
+        spec.map_or_else(RootCertificate::default, |spec| spec.root.clone())
+    }
 }
 
 impl Default for ClusterSpec {
@@ -51,6 +87,14 @@ impl Default for ClusterSpec {
             certificate_validity: SimDuration::from_secs(90 * 86_400),
             default_log_driver: None,
             auto_lock: false,
+            labels: Labels::new(),
+            keep_old_snapshots: 0,
+            election_tick: 10,
+            heartbeat_tick: 1,
+            short_heartbeat_period: None,
+            force_rotate: 0,
+            root: RootCertificate::default(),
+            external_cas: Vec::new(),
         }
     }
 }

@@ -6,7 +6,7 @@
 mod apply;
 mod change;
 pub mod created;
-mod extended;
+mod volume;
 mod file;
 mod format;
 mod logs;
@@ -16,23 +16,22 @@ mod service;
 mod stack;
 mod swarm;
 
-use std::fmt;
-
 pub use apply::{ChangeError, scale};
 pub use change::{ListChange, SpecChange, UpdateConfigChange};
-pub use extended::{ExtendedCommand, SwarmUpdate, VolumeCommand};
+pub use volume::VolumeCommand;
 pub use file::FileCommand;
-pub use format::{FieldPath, ListFormat, Template, TemplateError, TemplatePart};
+pub use format::{FieldPath, FieldUse, ListFormat, Template, TemplateError};
 pub use logs::{LogMoment, LogOptions, LogPrefix};
 pub use node::{NodeChange, NodeCommand, NodeReference};
 pub use service::{ClientWait, NetworkReference, ServiceCommand, ServiceCreate};
 pub use stack::{ResolveImage, STACK_IMAGE_LABEL, STACK_LABEL, StackCommand, StackDeploy};
-pub use swarm::{Advertised, JoinToken, RemoteAddress, SwarmChange, SwarmCommand, UnlockKey};
+pub use swarm::{Advertised, JoinToken, RemoteAddress, SwarmChange, SwarmCommand, SwarmUpdate, UnlockKey};
 
 use super::{ContainerAction, Labels, NetworkSpec};
+use super::standalone::LocalCommand;
 
 /// The words after `docker`.
-#[derive(Clone, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DockerCommand {
     /// `docker service ...`.
     Service(ServiceCommand),
@@ -61,6 +60,16 @@ pub enum DockerCommand {
     File(FileCommand),
     /// `docker stack ...`.
     Stack(StackCommand),
+    /// `docker volume ...`.
+    Volume(VolumeCommand),
+    /// `docker run` and the other commands that only concern the client's own engine.
+    Local(Box<LocalCommand>),
+}
+
+impl From<LocalCommand> for DockerCommand {
+    fn from(command: LocalCommand) -> Self {
+        DockerCommand::Local(Box::new(command))
+    }
 }
 
 /// A command about containers of the client's own host.
@@ -101,30 +110,6 @@ pub enum ContainerCommand {
     },
 }
 
-/// Names the command without its group. State hashes contain this text.
-impl fmt::Debug for DockerCommand {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let list = |f: &mut fmt::Formatter<'_>, all: bool, last: Option<usize>, listing: &Listing| {
-            write!(f, "ContainerList {{ all: {all}, last: {last:?}, listing: {listing:?} }}")
-        };
-        match self {
-            DockerCommand::Service(command) => write!(f, "Service({command:?})"),
-            DockerCommand::Node(command) => write!(f, "Node({command:?})"),
-            DockerCommand::Network(command) => write!(f, "Network({command:?})"),
-            DockerCommand::Swarm(command) => write!(f, "Swarm({command:?})"),
-            DockerCommand::Info => f.write_str("Info(None)"),
-            DockerCommand::FormattedInfo(template) => write!(f, "Info(Some({template:?}))"),
-            DockerCommand::Version(template) => write!(f, "Version({template:?})"),
-            DockerCommand::ContainerList { all, listing } => list(f, *all, None, listing),
-            DockerCommand::Container(ContainerCommand::Latest { count, listing }) => {
-                list(f, false, Some(*count), listing)
-            }
-            DockerCommand::Container(command) => write!(f, "Container{command:?}"),
-            DockerCommand::File(command) => write!(f, "File({command:?})"),
-            DockerCommand::Stack(command) => write!(f, "Stack({command:?})"),
-        }
-    }
-}
 
 /// A command of `docker network`.
 #[derive(Clone, Debug, PartialEq, Eq)]

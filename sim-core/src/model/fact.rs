@@ -1,6 +1,6 @@
 //! Facts: what happened in a run, each with the fact that caused it (decisions: trace).
 mod data;
-mod extended;
+pub mod encoding;
 mod infrastructure;
 mod memory;
 mod needs;
@@ -13,21 +13,17 @@ use std::net::Ipv4Addr;
 use std::sync::Arc;
 
 pub use self::data::{DataEvent, DataFact, LeftCopy};
-pub use self::extended::{ExtendedFact, ExtendedRecord};
 pub use self::infrastructure::InfrastructureEvent;
 pub use self::memory::{MemoryShare, OomKill, OomScope};
 pub use self::needs::{Absence, MissingNeed, NeedFact, NeedReaction};
-pub(crate) use self::part::FactPart;
 pub use self::part::{FactValue, FactVisitor};
 pub use self::proxy::{ProxyFact, ProxyFailure, ProxyProblem};
 pub use self::standalone::{StandaloneEvent, StandaloneFact};
-use super::{
-    Availability, BackendEvent, Failure, Fault, HostId, NetworkId, NodeId, NodeRole, NodeState, ObjectId,
-    Place, ServiceId, Slot, TaskId, TaskState, TrafficId, UpdateState,
-};
 pub use crate::kernel::trace::FactId;
+pub(crate) use self::part::FactPart;
+use super::{Availability, BackendEvent, Failure, Fault, HostId, NetworkId, NodeId, NodeRole, NodeState, Place, ServiceId, Slot, TaskId, TaskState, TrafficId, UpdateState};
 use crate::kernel::trace::Record;
-use crate::kernel::{Digest, SimDuration, SimTime, StateDigest};
+use crate::kernel::{SimDuration, SimTime, StateDigest};
 
 /// Number of a docker command in the scenario, in the order of the timeline.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, StateDigest)]
@@ -120,8 +116,7 @@ pub enum Loss {
 }
 
 /// What happened to a container.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, FactPart, StateDigest)]
-#[digest(debug)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, FactPart)]
 pub enum ContainerEvent {
     /// The image is being pulled.
     Pulling,
@@ -151,8 +146,7 @@ pub enum ContainerEvent {
 }
 
 /// Something that happened in a run.
-#[derive(Clone, Debug, PartialEq, Eq, FactPart, StateDigest)]
-#[digest(tag = self.kind())]
+#[derive(Clone, Debug, PartialEq, Eq, FactPart)]
 #[expect(missing_docs, reason = "most fields explain themselves")]
 pub enum Fact {
     /// The run began.
@@ -176,7 +170,6 @@ pub enum Fact {
     },
     /// A fault or a repair.
     Fault {
-        #[digest(debug)]
         fault: Arc<Fault>,
     },
     /// A fault, or a part of one, changed nothing.
@@ -189,7 +182,6 @@ pub enum Fact {
         role: RaftRole,
         term: u64,
         /// The leader, as far as this manager knows it.
-        #[digest(value = number(leader))]
         leader: Option<HostId>,
     },
     /// A manager's control loops started or stopped.
@@ -245,9 +237,7 @@ pub enum Fact {
     /// The state of a service's update changed; `None` means that it has no update status.
     ServiceUpdateStatus {
         service: ServiceId,
-        #[digest(value = from.map_or(0, |state| state as u8))]
         from: Option<UpdateState>,
-        #[digest(value = to.map_or(0, |state| state as u8))]
         to: Option<UpdateState>,
         /// The message of the `Updater`.
         message: Cow<'static, str>,
@@ -264,11 +254,9 @@ pub enum Fact {
     TaskCreated {
         task: TaskId,
         #[fact(skip = "its name contains that of the service")]
-        #[digest(value = number(service))]
         service: Option<ServiceId>,
         slot: Slot,
         /// The node, if it is known already.
-        #[digest(value = number(node))]
         node: Option<NodeId>,
         /// Its first desired state.
         desired: TaskState,
@@ -306,20 +294,32 @@ pub enum Fact {
         /// The tasks behind the backends.
         tasks: Arc<[TaskId]>,
     },
+    /// Something happened to a disk, a firewall or registry credentials.
+    Infrastructure(#[fact(key = "event")] InfrastructureEvent),
+    /// Something that a proxy has done.
+    Proxy(#[fact(key = "event")] ProxyFact),
+    /// The kernel killed a program for lack of memory.
+    OutOfMemory(#[fact(key = "kill")] OomKill),
+    /// A program used memory on a host that ran out of it.
+    MemoryInUse(#[fact(key = "share")] MemoryShare),
+    /// A program or its health check looked for another service.
+    Need(#[fact(key = "event")] NeedFact),
+    /// Something has happened to the data of a task whose image describes it.
+    Data(DataFact),
+    /// Something has happened to a container that belongs to no service.
+    Standalone(StandaloneFact),
 }
 
 /// Requests of one source that failed for the same reason, at the same task, through the same node, within one
 /// second.
-#[derive(Clone, Debug, PartialEq, Eq, FactPart, StateDigest)]
+#[derive(Clone, Debug, PartialEq, Eq, FactPart)]
 pub struct RequestsFailed {
     /// The source.
     pub traffic: TrafficId,
     /// The reason.
-    #[digest(value = failure.name())]
     pub failure: Failure,
     /// The call that failed, if the program that received the requests could not answer them because of it. `entry`
     /// and `task` are then those of the call.
-    #[digest(value = number(via))]
     pub via: Option<TrafficId>,
     /// Number of requests.
     pub count: u64,
@@ -328,16 +328,12 @@ pub struct RequestsFailed {
     /// When the last of the failed requests was sent.
     pub last_sent: SimTime,
     /// The node to which they were sent; for requests from inside the swarm, the node that sent them.
-    #[digest(value = number(entry))]
     pub entry: Option<HostId>,
     /// The task that was to answer the requests, if one was chosen.
-    #[digest(value = number(task))]
     pub task: Option<TaskId>,
     /// The host of this task, as the sending node knew it.
-    #[digest(value = number(host))]
     pub host: Option<HostId>,
     /// The address of this task; unspecified for a port published in host mode.
-    #[digest(value = address.map_or(0, Ipv4Addr::to_bits))]
     pub address: Option<Ipv4Addr>,
 }
 
@@ -351,19 +347,36 @@ impl Fact {
     /// The name of this kind of fact in trace files.
     #[must_use]
     pub fn kind(&self) -> &'static str {
-        let is_heal = matches!(self, Fact::Fault { fault } if matches!(**fault, Fault::Heal { .. }));
-        if is_heal { "heal" } else { self.word() }
+        encoding::kind(self)
     }
 
     /// Passes the names and values that trace files have for this kind of fact, in order.
     pub fn visit<'a>(&'a self, visitor: &mut FactVisitor<'_, 'a>) {
         self.visit_fields(visitor);
     }
-}
 
-/// The number of an object in the trace hash, which has a number for "none", too.
-fn number(id: &Option<impl ObjectId>) -> u32 {
-    id.map_or(u32::MAX, |id| u32::try_from(id.index()).expect("ids have 32 bits"))
+    /// The fault or repair that it records, if it is one.
+    #[must_use]
+    pub fn fault(&self) -> Option<&Fault> {
+        if let Fact::Fault { fault } = self { Some(fault) } else { None }
+    }
+
+    /// True if it tells what goes on in a program, a proxy or a host, out of the swarm's sight. A detail is never the cause of
+    /// another fact, and reports explain it in a remark instead of a line of the story.
+    #[inline]
+    #[must_use]
+    pub fn is_detail(&self) -> bool {
+        matches!(
+            self,
+            Fact::Infrastructure(_)
+                | Fact::Proxy(_)
+                | Fact::OutOfMemory(_)
+                | Fact::MemoryInUse(_)
+                | Fact::Need(_)
+                | Fact::Data(_)
+                | Fact::Standalone(_)
+        )
+    }
 }
 
 /// Why a fault changed nothing.
@@ -413,25 +426,3 @@ impl NoEffect {
     }
 }
 
-impl StateDigest for NoEffect {
-    fn digest(&self, digest: &mut Digest) {
-        let number: u8 = match self {
-            NoEffect::HasNoPower(_) => 0,
-            NoEffect::EngineDown(_) => 1,
-            NoEffect::EngineRuns(_) => 2,
-            NoEffect::Frozen(_) => 3,
-            NoEffect::NotFrozen(_) => 4,
-            NoEffect::NoContainer { task } => {
-                digest.text(task);
-                5
-            }
-            NoEffect::NoManager(_) => 6,
-            NoEffect::SameLink { from, to, one_way } => {
-                digest.debug(&(from, to, one_way));
-                7
-            }
-        };
-        digest.u8(number);
-        self.host().digest(digest);
-    }
-}

@@ -110,12 +110,17 @@ pub struct IdMap<I, T> {
     slots: Vec<Option<T>>,
     length: usize,
     id: std::marker::PhantomData<I>,
-    pub(crate) hidden: crate::compat::setup::Hidden,
 }
 
 impl<I, T> Default for IdMap<I, T> {
     fn default() -> Self {
-        IdMap { slots: Vec::new(), length: 0, id: std::marker::PhantomData, hidden: None }
+        IdMap { slots: Vec::new(), length: 0, id: std::marker::PhantomData }
+    }
+}
+
+impl<I: ObjectId + PartialEq, T: PartialEq> PartialEq for IdMap<I, T> {
+    fn eq(&self, other: &Self) -> bool {
+        self.iter().eq(other.iter())
     }
 }
 

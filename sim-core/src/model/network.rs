@@ -6,6 +6,7 @@ use std::sync::Arc;
 use super::spec::{Annotations, EndpointSpec, Labels, PortConfig};
 use super::{Meta, NetworkId};
 use crate::kernel::StateDigest;
+use super::network_extras::NetworkExtras;
 
 /// A range of addresses: `10.9.0.0/29`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, StateDigest)]
@@ -100,6 +101,8 @@ pub struct NetworkSpec {
     pub ipam_driver: String,
     /// Its ranges of addresses; empty: the swarm chooses one.
     pub subnets: Vec<SubnetSpec>,
+    /// What is only kept and shown.
+    pub extras: NetworkExtras,
 }
 
 impl NetworkSpec {

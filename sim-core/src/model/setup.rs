@@ -5,7 +5,11 @@
 pub mod by_image;
 mod data;
 mod existing;
-mod extensions;
+pub mod fault_plan;
+pub mod kubernetes;
+mod programs;
+pub mod sites;
+pub mod statements;
 mod health_checks;
 mod host;
 mod image;
@@ -21,11 +25,14 @@ mod registry;
 pub mod shell;
 mod timeline;
 mod traffic;
-mod user_data;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
 pub(crate) use by_image::by_image;
+pub(crate) use own_images::OwnImages;
+pub(crate) use registry::{PullRefusal, Registries, RegistryAnswer};
 pub use data::{DataBehaviour, DataVersion, Reads, SecondWriter, runs_program};
 pub use existing::{ExistingObjects, ExistingService, ExistingTask};
-pub use extensions::Extensions;
 pub use host::{HostSetup, LinkSetup, SwarmPart};
 pub use image::{Exit, HealthBehaviour, ImageProfile, ImageSetup, Images, image_name};
 pub use image_logs::ImageLogs;
@@ -33,29 +40,29 @@ pub use initial::{HeartbeatPhase, Initial, InitialService};
 pub use memory::MemoryUse;
 pub use needs::{Need, Needs, StartNeed};
 pub use networking::SwarmNetworking;
-pub(crate) use own_images::OwnImages;
-pub use own_images::tagged;
-pub use own_images::HostImage;
+pub use own_images::{tagged, HostImage};
 pub use proxy::{FixedRoute, ProxyKind, ProxySetup, RequestUrl};
-pub(crate) use registry::{PullRefusal, Registries, RegistryAnswer};
 pub use shell::{Exchange, Printed, ScriptSource, SentRequest, ShellSession};
 pub use timeline::{ClientCommand, Stimulus, TimelineEntry};
-pub use traffic::{
-    Backoff, ClientBehaviour, ClientNetwork, EntryCheck, ErrorRate, Load, OnStop, Origin, ServerBehaviour,
-    SlowStart, Spread, SynRetransmission, Traffic,
-};
-pub use user_data::UserData;
+pub use traffic::{Backoff, ClientBehaviour, ClientNetwork, EntryCheck, ErrorRate, Load, OnStop, Origin, ServerBehaviour, SlowStart, Spread, SynRetransmission, Traffic};
 
 use super::{ClusterSpec, HostId, IdMap, Sabotage, ZoneId};
-use crate::kernel::{SimDuration, SimTime};
+use crate::kernel::{SimDuration, SimTime, Ppm};
+use super::initial_state::InitialState;
 
 /// Everything a run depends on, except its seed.
-#[derive(Clone, Debug, Default)]
+///
+/// The tables about programs have a full image reference or an image name as their key. Those about requests have the name of
+/// a traffic source.
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Setup {
+    // The cluster.
     /// State of the cluster at time zero.
     pub start: Start,
     /// What the cluster contains at start besides its nodes.
     pub initial: Initial,
+    /// What is wrong with it at start.
+    pub initial_state: InitialState,
     /// All hosts: managers first, each group in the order of the file.
     pub hosts: IdMap<HostId, HostSetup>,
     /// Names of the zones, in the order in which hosts mention them.
@@ -64,20 +71,79 @@ pub struct Setup {
     pub links: Vec<LinkSetup>,
     /// Settings of the whole cluster.
     pub settings: Settings,
-    /// How containers of each image behave.
+    /// The options of every swarm for its networks, unless the command that creates it has others.
+    pub networking: SwarmNetworking,
+    /// The folders in which all hosts see the same files, because they have mounted them from one place.
+    pub shared_folders: Vec<String>,
+    /// True if a file that the lab shell writes exists only on its host. Default false: all hosts share their files.
+    pub hosts_have_own_files: bool,
+    /// The settings for a run under Kubernetes, as the scenario states them.
+    pub kubernetes: kubernetes::Settings,
+    /// The settings that a script has chosen instead.
+    pub changed_kubernetes: Option<kubernetes::Settings>,
+
+    // The programs.
+    /// How long the containers of each image take to start and to stop, and when they end.
     pub images: Images,
+    /// What programs need from other services.
+    pub needs: BTreeMap<String, Needs>,
+    /// The memory that programs use.
+    pub memory: BTreeMap<String, MemoryUse>,
+    /// Where programs keep their data.
+    pub data: BTreeMap<String, DataBehaviour>,
+    /// What programs do after the stop signal. How long they live on is [`ImageProfile::stop`].
+    pub on_stop: BTreeMap<String, OnStop>,
+    /// How often programs answer with an error.
+    pub error_rates: BTreeMap<String, ErrorRate>,
+    /// The programs that are reverse proxies.
+    pub proxies: BTreeMap<String, ProxySetup>,
+    /// How long the token is valid that `--with-registry-auth` stores for a private image. Default: for ever.
+    pub token_lifetimes: BTreeMap<String, SimDuration>,
+    /// True if the commands of health checks decide when they pass, for images that do not describe their health.
+    /// Default false: a check passes once the program listens.
+    pub evaluates_checks: bool,
+    /// What stack files say about their services beyond the specs.
+    pub statements: statements::Statements,
+
+    // The requests.
     /// Sources of requests. The timeline says when they start; calls that programs make while they serve requests
     /// have no entry there.
     pub traffic: Vec<Traffic>,
+    /// The network of the clients of a source.
+    pub client_networks: BTreeMap<String, ClientNetwork>,
+    /// What the requests of a source ask a proxy for.
+    pub urls: BTreeMap<String, RequestUrl>,
+    /// The rates that vary. They replace the interval in the [`Load`] of their source.
+    pub rate_curves: BTreeMap<String, Arc<rate_curve::RateCurve>>,
+    /// The sites that users ask for, if the scenario names them.
+    pub sites: Option<sites::SiteList>,
     /// True if sources of requests are added during the run. Default false.
     pub expects_traffic: bool,
+
+    // What happens.
+    /// Everything that comes from outside, in order of time.
+    pub timeline: Vec<TimelineEntry>,
+    /// How the entries that depend on the seed were made, if there are any.
+    pub generated: Option<Arc<fault_plan::Generated>>,
+    /// True if failure processes are among these.
+    pub has_failure_processes: bool,
+    /// What the lab shell did, if scripts have made entries.
+    pub shell: Option<Arc<ShellSession>>,
+    /// The run ends after the last event of this instant.
+    pub until: SimTime,
+
+    // How it is simulated.
+    /// Selects other random choices for seeded ties and the scheduler `classic-random`, while all other random numbers
+    /// of the run stay the same. Default: 0.
+    pub tie_seed: u64,
     /// True if hosts do not tell each other about endpoints. Requests are then lost, but tasks run as always, and large
     /// clusters are many times as fast. Default false.
     pub without_gossip: bool,
-    /// Everything that comes from outside, in order of time.
-    pub timeline: Vec<TimelineEntry>,
-    /// The run ends after the last event of this instant.
-    pub until: SimTime,
+    /// Set if the run jumps over the periods in which nothing changes. It has the times that no jump may span, besides those
+    /// of the timeline, in order.
+    pub fast_forward: Option<Vec<SimTime>>,
+    /// The shares of lost requests that the objectives allow. Fast-forward samples until it can tell whether pools exceed them.
+    pub error_budgets: Vec<Ppm>,
     /// A defect that a test introduces; normally none.
     pub sabotage: Sabotage,
 }

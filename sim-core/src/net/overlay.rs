@@ -5,7 +5,7 @@
 
 use super::{Link, Topology};
 use crate::kernel::{DebugText, LookupMap, Ppm, SimDuration, SortedMap, StateDigest};
-use crate::model::{FactId, FaultKind, Heading, HostId, ObjectId, Place, SwarmPort};
+use crate::model::{FactId, Fault, Heading, HostId, ObjectId, Place, SwarmPort};
 use crate::protocol::capture::LinkFaults;
 
 /// The combined faults of one direction, each with the fact that caused it.
@@ -258,35 +258,35 @@ impl Overlays {
 
     /// Applies a fault. Returns true if it changes anything; if not, it does not count as the cause of the link's
     /// state.
-    pub(super) fn apply(&mut self, fault: &FaultKind, fact: FactId) -> bool {
+    pub(super) fn apply(&mut self, fault: &Fault, fact: FactId) -> bool {
         let (from, to, one_way, fault) = match fault {
-            FaultKind::Cut { from, to, one_way } => (from, to, one_way, ActiveFault::Cut),
-            FaultKind::Slow { from, to, one_way, by } => (from, to, one_way, ActiveFault::Slow(*by)),
-            FaultKind::Loss { from, to, one_way, rate } => (from, to, one_way, ActiveFault::Loss(*rate)),
-            FaultKind::Block { from, to, one_way, port } => (from, to, one_way, ActiveFault::Block(*port)),
-            FaultKind::GossipLoss { from, to, one_way, rate } => {
+            Fault::Cut { from, to, one_way } => (from, to, one_way, ActiveFault::Cut),
+            Fault::Slow { from, to, one_way, by } => (from, to, one_way, ActiveFault::Slow(*by)),
+            Fault::Loss { from, to, one_way, rate } => (from, to, one_way, ActiveFault::Loss(*rate)),
+            Fault::Block { from, to, one_way, port } => (from, to, one_way, ActiveFault::Block(*port)),
+            Fault::GossipLoss { from, to, one_way, rate } => {
                 (from, to, one_way, ActiveFault::GossipLoss(*rate))
             }
-            FaultKind::Heal { from, to, one_way } => {
+            Fault::Heal { from, to, one_way } => {
                 return self.heal((*from, *to), *one_way, fact, |_| true);
             }
-            FaultKind::Crash { .. }
-            | FaultKind::LoseDisk { .. }
-            | FaultKind::Kill { .. }
-            | FaultKind::Stop { .. }
-            | FaultKind::Restart { .. }
-            | FaultKind::Freeze { .. }
-            | FaultKind::Thaw { .. }
-            | FaultKind::KillTask { .. }
-            | FaultKind::ByHand { .. }
-            | FaultKind::Registry { .. }
-            | FaultKind::Push { .. }
-            | FaultKind::Readdress { .. }
-            | FaultKind::DiskFull { .. }
-            | FaultKind::FreeDisk { .. }
-            | FaultKind::BlockPackets(_)
-            | FaultKind::UnblockPackets(_)
-            | FaultKind::SlowDisk { .. } => unreachable!("{fault:?} is not a fault of a link"),
+            Fault::Crash { .. }
+            | Fault::LoseDisk { .. }
+            | Fault::Kill { .. }
+            | Fault::Stop { .. }
+            | Fault::Restart { .. }
+            | Fault::Freeze { .. }
+            | Fault::Thaw { .. }
+            | Fault::KillTask { .. }
+            | Fault::ByHand { .. }
+            | Fault::Registry { .. }
+            | Fault::Push { .. }
+            | Fault::Readdress { .. }
+            | Fault::DiskFull { .. }
+            | Fault::FreeDisk { .. }
+            | Fault::BlockPackets(_)
+            | Fault::UnblockPackets(_)
+            | Fault::SlowDisk { .. } => unreachable!("{fault:?} is not a fault of a link"),
         };
         let mut is_change = false;
         for way in directions((*from, *to), *one_way) {

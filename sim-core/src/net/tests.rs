@@ -49,10 +49,10 @@ fn a_healthy_link_has_a_constant_delay_and_uses_no_random_numbers() {
 fn a_cut_blocks_one_or_both_ways_until_it_heals() {
     let mut net = net(constant(1));
     let (from, to) = (Place::Host(A), Place::Host(B));
-    net.apply(&FaultKind::Cut { from, to, one_way: true }, FactId(7));
+    net.apply(&Fault::Cut { from, to, one_way: true }, FactId(7));
     assert!(net.is_cut(A, B, MANAGEMENT) && net.is_cut(A, B, Heading::Back) && !net.is_cut(B, A, MANAGEMENT));
     assert_eq!(net.fault_between(A, B, MANAGEMENT), Some(FactId(7)));
-    net.apply(&FaultKind::Heal { from, to, one_way: false }, FactId(8));
+    net.apply(&Fault::Heal { from, to, one_way: false }, FactId(8));
     assert!(!net.is_cut(A, B, MANAGEMENT));
 }
 
@@ -60,10 +60,10 @@ fn a_cut_blocks_one_or_both_ways_until_it_heals() {
 fn a_fault_that_ends_leaves_the_others_on_its_link() {
     let mut net = net(constant(1));
     let (from, to) = (Place::Host(A), Place::Host(B));
-    let slow = |by| FaultKind::Slow { from, to, one_way: false, by: SimDuration::from_millis(by) };
+    let slow = |by| Fault::Slow { from, to, one_way: false, by: SimDuration::from_millis(by) };
     let delay = |net: &mut Net| net.connection_delay(A, B, GOSSIP).map(SimDuration::as_millis);
     assert!(net.apply(&slow(30), FactId(3)));
-    assert!(net.apply(&FaultKind::Cut { from, to, one_way: true }, FactId(4)));
+    assert!(net.apply(&Fault::Cut { from, to, one_way: true }, FactId(4)));
     assert!(net.end((from, to), true, FactId(4), FactId(5)));
     assert_eq!(delay(&mut net), Some(31));
     // Of two faults of the same kind, the later one counts as long as it lasts, even if it changes nothing.
@@ -74,7 +74,7 @@ fn a_fault_that_ends_leaves_the_others_on_its_link() {
     assert_eq!(delay(&mut net), Some(61));
     assert!(net.end((from, to), false, FactId(7), FactId(9)));
     assert_eq!(delay(&mut net), Some(31));
-    assert!(net.apply(&FaultKind::Heal { from, to, one_way: false }, FactId(10)));
+    assert!(net.apply(&Fault::Heal { from, to, one_way: false }, FactId(10)));
     assert!(!net.end((from, to), false, FactId(3), FactId(11)));
     assert_eq!(delay(&mut net), Some(1));
     assert!(net.are_smooth());
@@ -84,7 +84,7 @@ fn a_fault_that_ends_leaves_the_others_on_its_link() {
 fn a_closed_port_stops_its_own_packets_only() {
     let mut net = net(constant(1));
     let (from, to) = (Place::Host(A), Place::Host(B));
-    let block = |port| FaultKind::Block { from, to, one_way: false, port };
+    let block = |port| Fault::Block { from, to, one_way: false, port };
     net.apply(&block(SwarmPort::Data), FactId(3));
     assert_eq!(net.data_link(A, B), Err(FactId(3)));
     assert!(!net.is_cut(A, B, MANAGEMENT) && net.connection_delay(A, B, GOSSIP).is_some());
@@ -92,7 +92,7 @@ fn a_closed_port_stops_its_own_packets_only() {
     assert!(net.is_cut(A, B, MANAGEMENT) && net.connection_delay(A, B, GOSSIP).is_some());
     net.apply(&block(SwarmPort::Gossip), FactId(5));
     assert_eq!(net.connection_delay(A, B, GOSSIP), None);
-    net.apply(&FaultKind::Heal { from, to, one_way: false }, FactId(6));
+    net.apply(&Fault::Heal { from, to, one_way: false }, FactId(6));
     assert!(!net.is_cut(A, B, MANAGEMENT) && net.connection_delay(A, B, GOSSIP).is_some());
     assert!(net.data_link(A, B).is_ok());
 }
@@ -102,7 +102,7 @@ fn answers_pass_a_port_that_is_closed_one_way() {
     let mut net = net(constant(1));
     let (from, to) = (Place::Host(A), Place::Host(B));
     for port in SwarmPort::ALL {
-        net.apply(&FaultKind::Block { from, to, one_way: true, port }, FactId(3));
+        net.apply(&Fault::Block { from, to, one_way: true, port }, FactId(3));
     }
     assert!(net.is_cut(A, B, MANAGEMENT) && !net.is_cut(A, B, Heading::Back));
     assert!(!net.is_cut(B, A, MANAGEMENT) && !net.is_cut(B, A, Heading::Back));
@@ -117,7 +117,7 @@ fn answers_pass_a_port_that_is_closed_one_way() {
 fn gossip_loss_affects_only_the_datagrams_of_gossip() {
     let mut net = net(constant(1));
     let (from, to) = (Place::Host(A), Place::Host(B));
-    net.apply(&FaultKind::GossipLoss { from, to, one_way: true, rate: Ppm(1_000_000) }, FactId(3));
+    net.apply(&Fault::GossipLoss { from, to, one_way: true, rate: Ppm(1_000_000) }, FactId(3));
     let mut passes = |from, to, heading| {
         let transmit = net.transmit(SimTime::ZERO, from, to, heading, OnPacketLoss::Once);
         matches!(transmit, Transmission::Arrives(_))
@@ -133,7 +133,7 @@ fn gossip_loss_affects_only_the_datagrams_of_gossip() {
 fn a_link_that_loses_everything_is_as_good_as_cut() {
     let mut net = net(constant(1));
     let (from, to) = (Place::Host(A), Place::Host(B));
-    net.apply(&FaultKind::Loss { from, to, one_way: true, rate: Ppm(1_000_000) }, FactId(3));
+    net.apply(&Fault::Loss { from, to, one_way: true, rate: Ppm(1_000_000) }, FactId(3));
     assert!(net.is_cut(A, B, MANAGEMENT) && !net.is_cut(B, A, MANAGEMENT));
     assert_eq!(net.closed_by(A, B, MANAGEMENT), Some(FactId(3)));
     assert_eq!(net.connection_delay(A, B, GOSSIP), None);
@@ -145,13 +145,13 @@ fn a_link_that_loses_everything_is_as_good_as_cut() {
 fn a_session_that_is_given_up_at_a_cut_is_never_opened() {
     let mut net = net(constant(1));
     let (from, to) = (Place::Host(A), Place::Host(B));
-    net.apply(&FaultKind::Cut { from, to, one_way: false }, FactId(7));
+    net.apply(&Fault::Cut { from, to, one_way: false }, FactId(7));
     let session = session();
     let call = session.message.begins_connection().expect("it dials");
     net.block(SimTime::ZERO, session);
     assert!(net.gives_up(A, B, call));
     assert!(!net.gives_up(A, B, call));
-    net.apply(&FaultKind::Heal { from, to, one_way: false }, FactId(8));
+    net.apply(&Fault::Heal { from, to, one_way: false }, FactId(8));
     assert!(net.unblocked(SimTime::from_secs(1)).is_empty());
 }
 
@@ -159,12 +159,12 @@ fn a_session_that_is_given_up_at_a_cut_is_never_opened() {
 fn a_connection_waits_until_answers_get_through() {
     let mut net = net(constant(1));
     let (from, to) = (Place::Host(B), Place::Host(A));
-    net.apply(&FaultKind::Cut { from, to, one_way: true }, FactId(7));
+    net.apply(&Fault::Cut { from, to, one_way: true }, FactId(7));
     let session = session();
     assert!(!net.is_cut(A, B, MANAGEMENT) && net.lacks_way_back(&session));
     net.block(SimTime::ZERO, session);
     assert!(net.unblocked(SimTime::from_secs(1)).is_empty());
-    net.apply(&FaultKind::Heal { from, to, one_way: true }, FactId(8));
+    net.apply(&Fault::Heal { from, to, one_way: true }, FactId(8));
     assert_eq!(net.unblocked(SimTime::from_secs(2)).len(), 1);
 }
 

@@ -11,11 +11,8 @@ use crate::kernel::queue::TimerId;
 use crate::kernel::{SimDuration, SimTime, SortedMap, StateDigest};
 use crate::model::details::CommandDetails;
 use crate::model::setup::{ClientCommand, Settings};
-use crate::model::{CommandId, Fact, FactId};
-use crate::protocol::{
-    ApiCall, ApiRead, ApiRequest, CallError, CallId, CallResult, ClientTimer, Component, Effects,
-    EngineRequest, HostRequest, Request, Response, RpcMessage, SwarmRequest, Timer,
-};
+use crate::model::{CommandId, Fact, FactId, HostId};
+use crate::protocol::{ApiCall, ApiRead, ApiRequest, CallError, CallId, CallResult, ClientTimer, Component, Effects, EngineRequest, HostRequest, Request, Response, RpcMessage, SwarmRequest, Timer};
 
 /// How long a shell takes from the end of one client to the first request of the next.
 const NEXT_CLIENT: SimDuration = SimDuration::from_millis(30);
@@ -43,7 +40,7 @@ pub(crate) struct DockerClients {
     waiting: SortedMap<CallId, Waiting>,
     /// The details of finished commands that the cluster has not collected yet.
     #[digest(skip = "empty between events")]
-    finished: Vec<(CommandId, CommandDetails)>,
+    finished: Vec<(ClientCommand, CommandDetails)>,
 }
 
 /// A client with the remaining commands of its shell.
@@ -130,6 +127,11 @@ impl DockerClients {
         self.next.remove(&next).unwrap_or_default()
     }
 
+    /// The host on which the list that goes on with this command continues, if that is another one.
+    pub(crate) fn next_host(&self, next: CommandId) -> Option<Option<HostId>> {
+        self.next.get(&next)?.front()?.moves_to
+    }
+
     /// Ends a call that has reached the engine's timeout.
     fn hang_up(&mut self, call: CallId, engine_state: &EngineState, effects: &mut Effects) {
         let asks_registry = self.waiting.get(&call).is_some_and(|waiting| waiting.client.run.asks_registry());
@@ -160,23 +162,14 @@ impl DockerClients {
     ) -> Client {
         effects.set_cause(FactId::START);
         let line = command.line.clone();
-        let fact = match engine_state.setup.is_report(command.id) {
-            true => FactId::START,
-            false => effects.fact(Fact::Command { command: command.id, host: effects.host(), line }),
+        let fact = match command.is_recorded() {
+            true => effects.fact(Fact::Command { command: command.id, host: effects.host(), line }),
+            false => FactId::START,
         };
-        let mut run = match engine_state.setup.docker_command(&command) {
-            Some(docker) => CommandRun::new(
-                in_deploy_order(docker, &engine_state.setup, self.seed),
-                self.seed,
-                engine_state,
-            ),
-            None => CommandRun::empty(self.seed, engine_state),
-        };
-        let options = engine_state.setup.command(command.id);
-        if let Some(extended) = &options.extended {
-            run.extend(extended.clone());
-        }
-        if let Some(version) = options.based_on {
+
+        let docker = in_deploy_order(&command.command, &engine_state.setup, self.seed);
+        let mut run = CommandRun::new(docker, self.seed, engine_state);
+        if let Some(version) = command.based_on {
             run.base_on(version);
         }
         Client { command, run, then, started: effects.now(), fact, blame: None }
@@ -196,7 +189,7 @@ impl DockerClients {
         }
         let output = client.run.output();
         effects.set_cause(client.blame.filter(|_| output.exit > 0).unwrap_or(client.fact));
-        if !engine_state.setup.is_report(client.command.id) {
+        if client.command.is_recorded() {
             effects.fact(Fact::Answer {
                 command: client.command.id,
                 exit: output.exit,
@@ -205,7 +198,7 @@ impl DockerClients {
                 took: effects.now().since(client.started),
             });
         }
-        self.finished.push((client.command.id, output.details));
+        self.finished.push((client.command, output.details));
         if let Some(next) = client.then.front() {
             effects.set_timer(Timer::Client(ClientTimer::Next(next.id)), effects.now() + self.pause);
             self.next.insert(next.id, client.then);
@@ -238,12 +231,6 @@ impl DockerClients {
             }
             Ask::Engine(request) => {
                 let call = effects.ids.mint_call(Component::Client);
-                let request = match (request, &engine_state.setup.command(client.command.id).networking) {
-                    (EngineRequest::Swarm(init), Some(flags)) => {
-                        EngineRequest::Swarm(SwarmRequest::WithNetworking(Box::new(init), flags.clone()))
-                    }
-                    (request, _) => request,
-                };
                 self.asked.push((call, request));
                 self.waiting.insert(call, Waiting { client, timeout: None });
                 None
@@ -309,7 +296,7 @@ impl DockerClients {
     }
 
     /// Takes the details of the commands that have finished since the last call.
-    pub(crate) fn take_finished(&mut self) -> Vec<(CommandId, CommandDetails)> {
+    pub(crate) fn take_finished(&mut self) -> Vec<(ClientCommand, CommandDetails)> {
         std::mem::take(&mut self.finished)
     }
 
@@ -336,8 +323,8 @@ impl DockerClients {
         let call = effects.ids.mint_call(Component::Client);
         let timer = Timer::Client(ClientTimer::CallTimeout(call));
         let timeout = Some(effects.set_timer(timer, effects.now() + limit.unwrap_or(self.call_limit)));
-        let (based_on, extended) = (client.run.version_for(&request), client.run.extended().cloned());
-        let request = Box::new(ApiCall { request, based_on, extended });
+        let based_on = client.run.version_for(&request);
+        let request = Box::new(ApiCall { request, based_on });
         effects.send(effects.host(), RpcMessage::Request { call, request: Request::Api(request) });
         self.waiting.insert(call, Waiting { client, timeout });
     }

@@ -6,12 +6,9 @@ use std::sync::Arc;
 use super::Engine;
 use crate::client::{ContainerLog, LogSource, ManagerState, OwnHost, Program};
 use crate::kernel::SimDuration;
-use crate::model::RunInput;
+use crate::model::{Setup, Cluster, File, FileKind, HostId, Network, NodeId, Platform, Service, Task, TaskId, TaskState};
 use crate::model::setup::{PullRefusal, Registries, SwarmNetworking};
 use crate::model::standalone::{Bridge, Standalone};
-use crate::model::{
-    Cluster, File, FileKind, HostId, Network, NodeId, Platform, Service, Task, TaskId, TaskState,
-};
 use crate::protocol::{ContainerTimes, Effects};
 use crate::worker::expanded;
 
@@ -32,7 +29,7 @@ pub(crate) struct EngineState {
     /// The networks that were removed from the swarm, and that the engine keeps until its last container on them stops.
     pub(crate) removed_networks: Vec<Arc<Network>>,
     /// Contains the names of the hosts.
-    pub(crate) setup: Arc<RunInput>,
+    pub(crate) setup: Arc<Setup>,
     /// The current state of the swarm.
     pub(crate) swarm: Option<Arc<Cluster>>,
     /// The options of the swarm that the host is in.

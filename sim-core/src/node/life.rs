@@ -11,9 +11,8 @@ use super::requests::WaitingClients;
 use super::resources::Resources;
 use crate::kernel::queue::TimerId;
 use crate::kernel::{SimDuration, SimTime, Stream, Streams};
-use crate::model::RunInput;
+use crate::model::{Setup, FactId, HostId, NodeDescription, NodeId};
 use crate::model::setup::HostSetup;
-use crate::model::{FactId, HostId, NodeDescription, NodeId};
 use crate::protocol::Effects;
 use crate::worker::{Agent, AgentConfig, describe};
 
@@ -21,7 +20,7 @@ use crate::worker::{Agent, AgentConfig, describe};
 #[derive(Clone, Debug)]
 pub(crate) struct Life {
     pub(super) host: HostId,
-    pub(super) setup: Arc<RunInput>,
+    pub(super) setup: Arc<Setup>,
     pub(super) seed: u64,
     pub(super) phase: Phase,
     pub(super) activity: Activity,
@@ -59,7 +58,7 @@ pub(super) enum Startup {
 
 impl Life {
     /// The life of a node that has not been in a swarm.
-    pub(super) fn new(host: HostId, setup: &Arc<RunInput>, streams: &mut Streams) -> Self {
+    pub(super) fn new(host: HostId, setup: &Arc<Setup>, streams: &mut Streams) -> Self {
         let name = &setup.hosts[host].name;
         Life {
             host,

@@ -5,8 +5,7 @@ use crate::kernel::{SimDuration, SortedSet, StateDigest, Stream, Streams};
 use crate::manager::bootstrap::Bootstrap;
 use crate::manager::dispatcher::HeartbeatPeriods;
 use crate::manager::{DiskSpeed, LoopSettings, ManagerDisk, ManagerResources, ManagerStreams};
-use crate::model::RunInput;
-use crate::model::{Availability, Cluster, ClusterSpec, HEARTBEAT_EPSILON, HostId, NodeId};
+use crate::model::{Setup, Availability, Cluster, ClusterSpec, HEARTBEAT_EPSILON, HostId, NodeId};
 use crate::protocol::{JoinResponse, LogId};
 use crate::raft::{Disk, RaftId};
 use crate::worker::AgentStreams;
@@ -34,7 +33,7 @@ pub(super) struct IdleManager {
 }
 
 impl IdleManager {
-    fn new(host: HostId, setup: &Arc<RunInput>, streams: &mut Streams) -> Self {
+    fn new(host: HostId, setup: &Arc<Setup>, streams: &mut Streams) -> Self {
         let name = &setup.hosts[host].name;
         let settings = &setup.settings;
         let resources = ManagerResources {
@@ -58,7 +57,7 @@ impl IdleManager {
 }
 
 impl Resources {
-    pub(super) fn new(host: HostId, setup: &Arc<RunInput>, streams: &mut Streams) -> Self {
+    pub(super) fn new(host: HostId, setup: &Arc<Setup>, streams: &mut Streams) -> Self {
         let name = &setup.hosts[host].name;
         Resources {
             agent: Some(AgentStreams::of(streams, name)),

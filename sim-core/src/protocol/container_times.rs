@@ -1,6 +1,6 @@
 //! Remembers when containers were created, started and ended, for clients that ask for it.
 use crate::kernel::SimTime;
-use crate::model::{ContainerEvent, ExtendedFact, Fact, IdMap, TaskId};
+use crate::model::{ContainerEvent, Fact, IdMap, TaskId};
 
 /// The times of a container. One that existed before the run counts as created and started at time zero.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -29,6 +29,9 @@ pub(super) struct ContainerIndex(IdMap<TaskId, ContainerTimes>);
 impl ContainerIndex {
     /// Learns from a fact, if it is about a container.
     pub(super) fn learn(&mut self, fact: &Fact, now: SimTime) {
+        if let Fact::OutOfMemory(kill) = fact {
+            self.0.get_or_insert_with(kill.task, ContainerTimes::at_start).oom_killed = true;
+        }
         let Fact::Container { task, event, .. } = fact else { return };
         match event {
             ContainerEvent::Created => {
@@ -52,12 +55,6 @@ impl ContainerIndex {
         }
     }
 
-    /// Learns from an extended fact, if it is about a container.
-    pub(super) fn learn_extended(&mut self, fact: &ExtendedFact) {
-        if let ExtendedFact::OutOfMemory { kill } = fact {
-            self.0.get_or_insert_with(kill.task, ContainerTimes::at_start).oom_killed = true;
-        }
-    }
 
     /// The times of a task's container, if anything has happened to it.
     pub(super) fn times(&self, task: TaskId) -> Option<ContainerTimes> {

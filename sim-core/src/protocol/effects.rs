@@ -12,13 +12,11 @@ use crate::kernel::trace::LogPlace;
 use crate::kernel::{Shared, SimTime, SortedMap};
 use crate::model::notice::Notice;
 use crate::model::setup::Registries;
-use crate::model::{
-    DataCertainty, Explanations, ExtendedFact, Fact, FactId, HostId, PortConfig, TaskId, TaskState,
-    TaskStatus,
-};
+use crate::model::{DataCertainty, Explanations, Fact, FactId, HostId, PortConfig, TaskId, TaskState, TaskStatus, Fault, Setup};
 use crate::policy::SharedPolicy;
 use crate::store::ChangeSet;
 use crate::volumes::Volumes;
+use crate::model::fact::encoding::Announcement;
 
 /// All that a component can do to the world outside it: record facts, set timers and send messages. Facts and timers
 /// take effect at once, messages once the step has returned, all in the order in which they were made.
@@ -141,9 +139,19 @@ impl Effects {
         self.explanations.notices.add(self.now, notice);
     }
 
-    /// Records an extended fact. It has no id to return, because it is never a cause.
-    pub(crate) fn extended_fact(&mut self, fact: ExtendedFact) {
-        self.history.record_extended(self.now, self.cause, fact);
+    /// Records a fault, and returns the number of its fact. `ends` is the fault whose duration is over, if any.
+    pub(crate) fn fault(&mut self, fault: &Arc<Fault>, ends: Option<FactId>, setup: &Setup) -> FactId {
+        let fact = Fact::Fault { fault: Arc::clone(fault) };
+
+        // Causes are hashed. An announced fault has none, and is only the cause of what names it.
+        if let Some(announcement) = Announcement::of(fault, &|place| setup.place_name(place)) {
+            return self.history.trace_mut().add_as_pair(self.now, self.cause, fact, announcement.records(fault));
+        }
+
+        self.set_cause(ends.unwrap_or(FactId::START));
+        let id = self.fact(fact);
+        self.set_cause(id);
+        id
     }
 
     /// Changes the ledger of volumes, and records what it notes about images that describe their data.
@@ -153,7 +161,7 @@ impl Effects {
         for note in
             self.volumes.notes()[known..].iter().filter(|note| note.certainty == DataCertainty::Declared)
         {
-            self.history.record_extended(self.now, self.cause, ExtendedFact::Data(note.fact.clone()));
+            self.history.record(self.now, self.cause, None, Fact::Data(note.fact.clone()));
         }
         self.log_volumes();
         result

@@ -6,7 +6,7 @@ use super::container_times::{ContainerIndex, ContainerTimes};
 use super::{EventLog, LogId};
 use crate::kernel::trace::{LogPlace, Trace};
 use crate::kernel::{Shared, SimTime, SortedMap};
-use crate::model::{ExtendedFact, ExtendedRecord, Fact, FactId, HostId, NodeId, TaskId};
+use crate::model::{Fact, FactRecord, FactId, HostId, NodeId, TaskId};
 use crate::store::{ChangeSet, emit_facts};
 
 /// How many lists of one task are kept for sharing.
@@ -16,8 +16,6 @@ const LISTS_MAX: usize = 1 << 14;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct History {
     trace: Trace<Fact>,
-    /// The extended facts that the observers have not seen yet.
-    pub(crate) fresh_extended: Vec<ExtendedRecord>,
     /// Facts that explain later events.
     pub(crate) causes: CauseIndex,
     containers: ContainerIndex,
@@ -60,11 +58,6 @@ impl History {
         self.trace.add(now, cause, commit, fact)
     }
 
-    /// Records an extended fact.
-    pub(super) fn record_extended(&mut self, now: SimTime, cause: FactId, fact: ExtendedFact) {
-        self.containers.learn_extended(&fact);
-        self.fresh_extended.push(self.trace.number(now, cause, None, fact));
-    }
 
     /// Tasks for a fact.
     pub(super) fn list(&mut self, tasks: impl ExactSizeIterator<Item = TaskId> + Clone) -> Arc<[TaskId]> {

@@ -5,10 +5,7 @@ use std::collections::BTreeMap;
 use super::Effects;
 use crate::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use crate::model::setup::{SwarmNetworking, by_image};
-use crate::model::{
-    ClusterId, ContainerSpec, ExtendedFact, FactId, Firewall, HostId, ImageBehaviour, InfrastructureEvent,
-    LogOnFullDisk, NetworkId, Packets, Place, RunInput,
-};
+use crate::model::{ClusterId, ContainerSpec, Fact, FactId, Firewall, HostId, InfrastructureEvent, LogOnFullDisk, NetworkId, Packets, Place, Setup};
 
 static DEFAULT_NETWORKING: SwarmNetworking = SwarmNetworking::DEFAULT;
 
@@ -23,7 +20,7 @@ pub(crate) struct Infrastructure {
     /// The swarms that were created with options. The released cluster object has no fields for them.
     swarms: SortedMap<ClusterId, SwarmNetworking>,
     /// How long tokens are valid, by image.
-    token_lifetimes: BTreeMap<String, Option<SimDuration>>,
+    token_lifetimes: BTreeMap<String, SimDuration>,
     /// When each token that expires was issued.
     tokens: SortedMap<String, SimTime>,
     /// The sources of bind mounts that hosts lack, as the lab shell has last reported them.
@@ -41,9 +38,8 @@ pub(crate) struct FullDisk {
 }
 
 impl Infrastructure {
-    pub(crate) fn of(setup: &RunInput) -> Self {
-        let lifetime = |(image, program): (&String, &ImageBehaviour)| (image.clone(), program.token_lifetime);
-        Infrastructure { token_lifetimes: setup.programs.iter().map(lifetime).collect(), ..Self::default() }
+    pub(crate) fn of(setup: &Setup) -> Self {
+        Infrastructure { token_lifetimes: setup.token_lifetimes.clone(), ..Self::default() }
     }
 
     pub(crate) fn fill_disk(&mut self, host: HostId, full: FullDisk) {
@@ -134,7 +130,7 @@ impl Infrastructure {
 
     /// Replaces the credentials that a client has just sent with a token of this time, if those for the image expire.
     pub(crate) fn issue_token(&mut self, container: &mut ContainerSpec, now: SimTime) {
-        if by_image(&self.token_lifetimes, &container.image).is_some_and(Option::is_some) {
+        if by_image(&self.token_lifetimes, &container.image).is_some() {
             let token = format!("token-{}", self.tokens.len() + 1);
             self.tokens.insert(token.clone(), now);
             container.pull_options = Some(token);
@@ -144,7 +140,7 @@ impl Infrastructure {
     /// When the token of a container was issued and when it expires, if it does. A token that no command of the run has sent
     /// for this image is as old as the run.
     pub(crate) fn token_validity(&self, container: &ContainerSpec) -> Option<(SimTime, SimTime)> {
-        let lifetime = (*by_image(&self.token_lifetimes, &container.image)?)?;
+        let lifetime = *by_image(&self.token_lifetimes, &container.image)?;
         let issued = self.tokens.get(container.pull_options.as_ref()?).copied().unwrap_or(SimTime::ZERO);
         Some((issued, issued + lifetime))
     }
@@ -158,7 +154,7 @@ fn directions(firewall: &Firewall) -> impl Iterator<Item = (Place, Place)> + '_ 
 impl Effects {
     /// Records what has happened to a disk, a firewall or a token.
     pub(crate) fn infrastructure_event(&mut self, event: InfrastructureEvent) {
-        self.extended_fact(ExtendedFact::Infrastructure { event });
+        self.fact(Fact::Infrastructure(event));
     }
 
     /// Keeps the options of a swarm that a host has created.

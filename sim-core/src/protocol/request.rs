@@ -7,7 +7,6 @@ use std::sync::Arc;
 
 use super::{ApiRequest, Member, SessionId, StatusUpdate, StoreEntry};
 use crate::kernel::SimDuration;
-use crate::model::command::ExtendedCommand;
 use crate::model::{Availability, ClusterId, HostId, NodeDescription, NodeId, Service, ServiceId};
 use crate::raft::{self, RaftId};
 
@@ -39,13 +38,11 @@ pub(crate) struct ApiCall {
     /// For an update of an object that the client has read in an earlier request: what it has read. All other writes
     /// read their object when they arrive.
     pub(crate) based_on: Option<ReadVersion>,
-    /// The extended command that makes the request. It has the parts of a write that [`ApiRequest`] has no place for.
-    pub(crate) extended: Option<Arc<ExtendedCommand>>,
 }
 
 impl<R: Into<ApiRequest>> From<R> for ApiCall {
     fn from(request: R) -> Self {
-        ApiCall { request: request.into(), based_on: None, extended: None }
+        ApiCall { request: request.into(), based_on: None }
     }
 }
 

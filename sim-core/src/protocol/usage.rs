@@ -1,7 +1,7 @@
 //! Which images a run has used, and which faults of registries they have met. Nothing in the cluster depends on it.
 use crate::kernel::{SortedMap, SortedSet};
 use crate::model::image::ImageReference;
-use crate::model::{FactId, FaultKind, HostId};
+use crate::model::{FactId, Fault, HostId};
 
 /// What hosts and docker clients have asked for so far.
 #[derive(Clone, Debug, Default)]
@@ -18,14 +18,14 @@ pub struct ImageUsage {
 
 impl ImageUsage {
     /// Records a fault or a repair, if it concerns registries.
-    pub(crate) fn add_fault(&mut self, fault: &FaultKind, fact: FactId) {
-        if let FaultKind::Registry { name, .. } = fault {
+    pub(crate) fn add_fault(&mut self, fault: &Fault, fact: FactId) {
+        if let Fault::Registry { name, .. } = fault {
             if !fault.is_repair() {
                 self.outages.insert(name.clone(), fact);
             } else if self.outages.remove(name).is_some() {
                 return;
             }
-        } else if let FaultKind::Push { image } = fault
+        } else if let Fault::Push { image } = fault
             && let Some(pushed) = ImageReference::parse(image)
         {
             self.pushes.entry(pushed.whole()).or_default().push(fact);

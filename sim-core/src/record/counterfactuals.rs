@@ -1,11 +1,10 @@
 //! Runs that lack some commands, faults, load or retries of a recorded one, and show what these have caused.
-use std::sync::Arc;
 
 use super::Recording;
 use crate::kernel::SimTime;
 use crate::metrics::counterfactual::{Counterfactual, Omitted};
-use crate::model::setup::Load;
-use crate::model::{Action, CommandId, Fact, TrafficId};
+use crate::model::setup::{Load, Stimulus, TimelineEntry};
+use crate::model::{CommandId, Fact, TrafficId};
 use crate::run::Simulation;
 
 /// By how much [`Omitted::MostLoad`] divides the load.
@@ -46,13 +45,13 @@ impl Omission {
     /// The time of the first entry that it changes. Until then, the runs with and without it are the same.
     #[must_use]
     pub fn begins(&self, simulation: &Simulation) -> Option<SimTime> {
-        let mut timeline = simulation.cluster.setup.timeline.iter().enumerate();
         let changes_clients = self.omits_retries || self.omits_most_load;
-        timeline
-            .find(|(index, (_, action))| {
-                self.changes(*index, action) || changes_clients && matches!(action, Action::Traffic(_))
-            })
-            .map(|(_, (time, _))| *time)
+        for (index, TimelineEntry { at, stimulus }) in simulation.cluster.setup.timeline.iter().enumerate() {
+            if self.changes(index, stimulus) || changes_clients && matches!(stimulus, Stimulus::Traffic(_)) {
+                return Some(*at);
+            }
+        }
+        None
     }
 
     /// Changes the timeline of a run that has not got that far.
@@ -66,29 +65,25 @@ impl Omission {
                 reduce(&mut source.load);
             }
         }
-        for (index, (time, action)) in Arc::make_mut(&mut cluster.setup).timeline.iter_mut().enumerate() {
-            if !self.changes(index, action) {
-                continue;
+
+        cluster.skipped.commands.extend(self.commands.iter().copied());
+        for (index, TimelineEntry { at, stimulus }) in cluster.setup.timeline.iter().enumerate() {
+            let keeps_a_command = matches!(stimulus, Stimulus::Commands { commands, .. }
+                if commands.iter().any(|command| !cluster.skipped.commands.contains(&command.id)));
+            if self.changes(index, stimulus) && !keeps_a_command {
+                cluster.skipped.entries.insert(index);
+                cluster.awaited.remove(&(*at, index as u32));
             }
-            if let Action::Commands { commands, .. } = action {
-                commands.retain(|command| !self.commands.contains(&command.id));
-                if !commands.is_empty() {
-                    continue;
-                }
-            }
-            *action = Action::Omitted;
-            cluster.awaited.remove(&(*time, index as u32));
         }
     }
 
-    fn changes(&self, index: usize, action: &Action) -> bool {
-        match action {
-            Action::Commands { commands, .. } => {
-                commands.iter().any(|command| self.commands.contains(&command.id))
-            }
-            Action::Fault { ends, .. } => self.faults.contains(&ends.unwrap_or(index)),
-            Action::Traffic(source) => self.sources.contains(source),
-            Action::Note(_) | Action::Omitted => false,
+    fn changes(&self, index: usize, stimulus: &Stimulus) -> bool {
+        match stimulus {
+            Stimulus::Commands { commands, .. } => commands.iter().any(|command| self.commands.contains(&command.id)),
+            Stimulus::Fault(_) => self.faults.contains(&index),
+            Stimulus::Healing { of, .. } => self.faults.contains(of),
+            Stimulus::Traffic(source) => self.sources.contains(source),
+            Stimulus::Note(_) => false,
         }
     }
 }

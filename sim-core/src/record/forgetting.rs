@@ -4,7 +4,7 @@
 use super::{Recorder, Recording, place};
 use crate::kernel::{BitSet, SimTime};
 use crate::metrics::ObjectIndex;
-use crate::model::{Fact, FactRecord, ObjectId, Subject};
+use crate::model::{Fact, FactRecord, ObjectId, Subject, FactId};
 
 /// How many causes of a fact are remembered. In a crash loop, the chain would otherwise lead through all earlier tasks.
 const CAUSES_MAX: u8 = 32;
@@ -23,9 +23,13 @@ impl Recorder {
     pub fn forget_before(&mut self, horizon: SimTime) {
         let recent = self.facts.partition_point(|record| record.time < horizon);
         let remembered = Remembered::among(&self.facts, recent, self.objects());
-        self.facts.retain(|record| record.time >= horizon || remembered.has(&record.fact));
-        self.extended_facts
-            .retain(|record| record.time >= horizon || place(&self.facts, record.cause).is_some());
+        self.facts.retain(|record| record.time >= horizon || record.fact.is_detail() || remembered.has(&record.fact));
+
+        // A detail stays as long as its cause does.
+        let lacks_cause = |record: &&FactRecord| record.fact.is_detail() && place(&self.facts, record.cause).is_none();
+        let orphans: Vec<FactId> = self.facts.iter().take_while(|record| record.time < horizon).filter(lacks_cause).map(|record| record.id).collect();
+        self.facts.retain(|record| orphans.binary_search(&record.id).is_err());
+
         self.specs.retain(|service| remembered.services.contains(service.index()));
         self.metrics.retain(horizon, &remembered.tasks, &remembered.services);
     }
@@ -53,7 +57,7 @@ impl Remembered {
         }
         // For each fact, how much of the chain that begins with it is needed.
         let mut needed = vec![0; facts.len()];
-        for (index, record) in facts.iter().enumerate().rev() {
+        for (index, record) in facts.iter().enumerate().rev().filter(|(_, record)| !record.fact.is_detail()) {
             let subject = record.fact.subject();
             let is_current = index >= recent || matches!(subject, Subject::Task(task) if exists(task));
             let length = if is_current { CAUSES_MAX + 1 } else { needed[index] };
@@ -96,7 +100,8 @@ impl Remembered {
                 if is_cause[index] || !answered.contains(command.0 as usize) {
                     self.commands.insert(command.0 as usize);
                 }
-            } else if self.has(&record.fact)
+            } else if !record.fact.is_detail()
+                && self.has(&record.fact)
                 && let Some(cause) = place(facts, record.cause)
             {
                 is_cause[cause] = true;

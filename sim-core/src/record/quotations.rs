@@ -2,7 +2,7 @@
 use std::borrow::Cow;
 
 use super::Recording;
-use crate::model::{ExtendedRecord, Fact, FactRecord};
+use crate::model::{FactRecord, Fact};
 use crate::volumes::DataNote;
 
 /// A fact as reports get it: the line of a command has no secrets. The hash of a run covers the line as it was typed.
@@ -17,7 +17,7 @@ pub fn as_displayed(record: &FactRecord) -> Cow<'_, FactRecord> {
     Cow::Borrowed(record)
 }
 
-/// The extended facts and the notes on data. They quote flags, labels and the addresses of volumes.
-pub fn quoting_facts(recording: &mut Recording) -> (&mut [ExtendedRecord], &mut [DataNote]) {
-    (&mut recording.census.extended_facts, &mut recording.census.volumes.notes)
+/// The facts and the notes on data. They quote flags, labels and the addresses of volumes.
+pub fn quoting_facts(recording: &mut Recording) -> (&mut [FactRecord], &mut [DataNote]) {
+    (&mut recording.facts, &mut recording.census.volumes.notes)
 }

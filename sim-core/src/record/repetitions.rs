@@ -12,20 +12,20 @@ use self::spans::QuietSpans;
 use super::{Recorder, Recording, place};
 use crate::kernel::SimTime;
 use crate::metrics::Repetitions;
-use crate::model::{ExtendedFact, FactId, FactRecord, ProxyFact, Subject};
+use crate::model::{Fact, FactId, FactRecord, ProxyFact, Subject};
 
 impl Recorder {
     /// Leaves out the kept facts that only repeat others: see [`Repetitions`]. `now` is the time of the run. It takes time in
     /// proportion to the kept facts. No hash and no metric changes.
     #[cold]
     pub fn omit_repetitions(&mut self, now: SimTime) {
-        let Recorder { facts, extended_facts, repetitions, metrics, .. } = self;
-        let spans = QuietSpans::of(facts, extended_facts, metrics.objects(), now);
+        let Recorder { facts, repetitions, metrics, .. } = self;
+        let spans = QuietSpans::of(facts, metrics.objects(), now);
         if spans.is_empty() {
             return;
         }
         let mut loops = Loops::of(facts, metrics.objects(), &spans);
-        let merged = losses::merge(facts, extended_facts, metrics.origins(), (&spans, &loops), repetitions);
+        let merged = losses::merge(facts, metrics.origins(), (&spans, &loops), repetitions);
         loops.omit(facts, &merged, repetitions);
 
         // For each fact, the nearest one that remains in its chain of causes, itself included.
@@ -36,6 +36,13 @@ impl Recorder {
         for index in 0..facts.len() {
             let cause = nearest(facts, &remaining, facts[index].cause);
             let record = &mut facts[index];
+            if record.fact.is_detail() {
+                // The part of a proxy in failed requests goes with their fact. All other details remain.
+                let has_lost_cause = std::mem::replace(&mut record.cause, cause) != cause;
+                let is_omitted = has_lost_cause && matches!(record.fact, Fact::Proxy(ProxyFact::Loses(_)));
+                remaining.push(if is_omitted { cause } else { record.id });
+                continue;
+            }
             if merged.contains(index) || repetitions.is_about_omitted_tasks(&record.fact) {
                 repetitions.shortened.remove(&record.id);
                 if let Subject::Task(task) = record.fact.subject()
@@ -52,11 +59,6 @@ impl Recorder {
             }
             remaining.push(record.id);
         }
-        extended_facts.retain_mut(|record| {
-            let cause = nearest(facts, &remaining, record.cause);
-            let is_part_of_cause = matches!(record.fact, ExtendedFact::Proxy(ProxyFact::Loses(_)));
-            std::mem::replace(&mut record.cause, cause) == cause || !is_part_of_cause
-        });
         let (before, mut remaining) = (facts.len(), remaining.into_iter());
         facts.retain(|record| remaining.next() == Some(record.id));
         if facts.len() * 4 < before {

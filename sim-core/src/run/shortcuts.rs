@@ -21,9 +21,9 @@ impl Simulation {
     #[doc(hidden)]
     pub fn omit_routing(&mut self) {
         self.cluster.omits_proxies = true;
-        let has_needs = self.cluster.setup.programs.values().any(|program| program.needs != Needs::default());
+        let has_needs = self.cluster.setup.needs.values().any(|needs| *needs != Needs::default());
         if !has_needs && !self.cluster.setup.without_gossip && self.cluster.net.are_smooth() {
-            Arc::make_mut(&mut self.input_mut().released).without_gossip = true;
+            Arc::make_mut(&mut self.cluster.setup).without_gossip = true;
             self.cluster.end_gossip();
         }
     }

@@ -35,7 +35,7 @@ fn disturbed_cluster(spec: ServiceSpec, faults: &[(u64, Fault)]) -> Setup {
     }
     let create = ServiceCreate { spec, networks: Vec::new(), wait: ClientWait::Detach, resolve_image: true };
     let command = Arc::new(DockerCommand::Service(ServiceCommand::Create(Box::new(create))));
-    let commands = vec![ClientCommand { id: CommandId(0), line: "service create".into(), command }];
+    let commands = vec![ClientCommand::new(CommandId(0), "service create", command)];
     let create = Stimulus::Commands { host: None, commands };
     setup.timeline.push(TimelineEntry { at: SimTime::from_secs(600), stimulus: create });
     let faults = faults.iter().map(|(at, fault)| TimelineEntry {

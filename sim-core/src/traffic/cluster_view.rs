@@ -3,7 +3,7 @@ use std::net::Ipv4Addr;
 
 use crate::kernel::{SimDuration, Stream};
 use crate::mesh::{Refusal, Target};
-use crate::model::{FactId, Failure, FaultKind, HostId, NetworkId, TaskId, TransportProtocol};
+use crate::model::{FactId, Failure, Fault, HostId, NetworkId, TaskId, TransportProtocol};
 use crate::net::Link;
 use crate::store::Store;
 
@@ -116,7 +116,7 @@ pub(crate) trait ClusterView {
     }
 
     /// The fault that a fact has recorded. It only serves to name reasons.
-    fn fault(&self, _id: FactId) -> Option<&FaultKind> {
+    fn fault(&self, _id: FactId) -> Option<&Fault> {
         None
     }
 

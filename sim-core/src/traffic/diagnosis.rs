@@ -13,9 +13,7 @@ use super::server::{AnnouncedState, End, Server};
 use crate::mesh::Target;
 use crate::model::request_reason::{Dropped, Ending, LocatedReason, RequestReason};
 use crate::model::setup::Traffic as Plan;
-use crate::model::{
-    Defect, FactId, Failure, FaultKind, HostId, ObjectId, Packets, ProxyProblem, SwarmPort, TaskId, TrafficId,
-};
+use crate::model::{Defect, FactId, Failure, Fault, HostId, ObjectId, Packets, ProxyProblem, SwarmPort, TaskId, TrafficId};
 use crate::proxy::{Destination, Owner, Upstream};
 
 /// What a reason is asked for. While the cluster records no fact, equal questions have the same answer.
@@ -447,21 +445,21 @@ impl Attempt<'_> {
 /// What a fault that closes a link does to it.
 fn link_reason(fault: FactId, cluster: &impl ClusterView) -> RequestReason {
     let kind = cluster.fault(fault);
-    if let Some(FaultKind::Block { port, .. }) = kind {
+    if let Some(Fault::Block { port, .. }) = kind {
         let is_gossip = *port == SwarmPort::Gossip;
         RequestReason::Firewall(if is_gossip {
             Dropped::GossipPort
         } else {
             Dropped::DataPort(port.number())
         })
-    } else if let Some(FaultKind::BlockPackets(firewall)) = kind {
+    } else if let Some(Fault::BlockPackets(firewall)) = kind {
         RequestReason::Firewall(match firewall.packets {
             Packets::Esp => Dropped::Esp,
             Packets::DataPathPort(port) => Dropped::DataPort(port),
         })
-    } else if let Some(FaultKind::GossipLoss { .. }) = kind {
+    } else if let Some(Fault::GossipLoss { .. }) = kind {
         RequestReason::GossipLost
-    } else if let Some(FaultKind::Loss { .. }) = kind {
+    } else if let Some(Fault::Loss { .. }) = kind {
         RequestReason::LinkLossy
     } else {
         RequestReason::LinkCut

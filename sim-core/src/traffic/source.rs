@@ -11,10 +11,9 @@ use super::sockets::Sockets;
 use super::tally::Tally;
 use crate::kernel::{SimDuration, SimTime, SortedMap, StateDigest, Stream};
 use crate::mesh::RECORD_TTL;
-use crate::model::RunInput;
+use crate::model::{Setup, FactId, HostId, TaskId};
 use crate::model::setup::rate_curve::{RATE_UNIT, RateCurve};
 use crate::model::setup::{ClientNetwork, Load, Origin, Traffic as Plan};
-use crate::model::{FactId, HostId, TaskId};
 
 /// A source and its state.
 #[derive(Clone, Debug, StateDigest)]
@@ -57,7 +56,7 @@ impl RequestSource {
         format!("traffic/{}", plan.name)
     }
 
-    pub(super) fn new(plan: &Plan, setup: &RunInput, rng: Stream) -> Self {
+    pub(super) fn new(plan: &Plan, setup: &Setup, rng: Stream) -> Self {
         let entries = match &plan.origin {
             Origin::Outside { through, check } => EntryNodes::new(through, *check),
             Origin::Tasks { .. } | Origin::Calls { .. } => EntryNodes::default(),

@@ -92,7 +92,7 @@ impl Volumes {
         site: VolumeSite<'_>,
     ) {
         self.remove_container(task.id, true, site.now);
-        let behaviour = site.setup.program(&task.spec.container.image).data.as_ref();
+        let behaviour = site.setup.data_or_variables_of(&task.spec.container.image);
         self.takes_part |= behaviour.is_some_and(|data| data.applies_to(&task.spec.container));
         let certainty = if behaviour.is_some() { DataCertainty::Declared } else { DataCertainty::Likely };
         let own = DataCopy::new(Storage::Container, Some(site.host), &task.id.container_id(site.seed), 0);

@@ -5,7 +5,7 @@ use super::uses::DataUse;
 use super::{VolumeSite, Volumes};
 use crate::kernel::{SimTime, SortedMap};
 use crate::model::setup::{DataBehaviour, DataVersion, Exit, SecondWriter, image_name};
-use crate::model::{DataCertainty, DataCopy, DataEvent, DataState, HostId, LeftCopy, RunInput, Task, TaskId};
+use crate::model::{DataCertainty, DataCopy, DataEvent, DataState, HostId, LeftCopy, Setup, Task, TaskId};
 
 /// One set of data of one replica. It goes by the name of the service, because volumes outlive services.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -139,7 +139,7 @@ impl Volumes {
     /// The process of a container opens its data. Returns how it ends if it cannot. One that was running before the run always can.
     pub(crate) fn open(&mut self, task: &Task, was_running: bool, site: VolumeSite<'_>) -> Option<Exit> {
         let uses = self.containers.get(&task.id)?.uses.clone();
-        let behaviour = site.setup.program(&task.spec.container.image).data.as_ref();
+        let behaviour = site.setup.data_or_variables_of(&task.spec.container.image);
         let program = |data: &DataUse| behaviour.filter(|_| data.certainty == Some(DataCertainty::Declared));
         for data in uses.iter().filter(|_| !was_running) {
             if let Some(behaviour) = program(data)
@@ -185,7 +185,7 @@ impl Volumes {
 
     /// How a program ends that has just opened its data, if its predecessor has that open too.
     pub(crate) fn end_after_overlap(&mut self, task: &Task, site: VolumeSite<'_>) -> Option<Exit> {
-        let exit = site.setup.program(&task.spec.container.image).data.as_ref()?.after_overlap?;
+        let exit = site.setup.data_or_variables_of(&task.spec.container.image)?.after_overlap?;
         let data = self
             .containers
             .get(&task.id)?
@@ -199,11 +199,11 @@ impl Volumes {
     }
 
     /// Opens and fills the copies of a task from before the run, without making them those of its replica.
-    pub(crate) fn fill(&mut self, task: &Task, setup: &RunInput) {
+    pub(crate) fn fill(&mut self, task: &Task, setup: &Setup) {
         let Some(container) = self.containers.get_mut(&task.id) else { return };
         container.is_open = true;
         for data in container.uses.clone() {
-            let behaviour = setup.program(&task.spec.container.image).data.as_ref();
+            let behaviour = setup.data_or_variables_of(&task.spec.container.image);
             self.write(
                 task,
                 &data,
@@ -229,7 +229,7 @@ impl Volumes {
             return;
         }
         let image = &task.spec.container.image;
-        let ready_at = match site.setup.program(image).needs.start.is_empty() {
+        let ready_at = match site.setup.needs_of(image).start.is_empty() {
             true => site.now + site.setup.images.profile(image, site.host).server.listens_after,
             false => SimTime::FAR_FUTURE,
         };

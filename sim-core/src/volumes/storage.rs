@@ -67,7 +67,7 @@ impl Mount {
             MountKind::Tmpfs | MountKind::NamedPipe => (Storage::Container, String::new()),
         };
         let is_shared =
-            storage == Storage::HostPath && is_shared_folder(&setup.extensions().shared_folders, &source);
+            storage == Storage::HostPath && is_shared_folder(&setup.shared_folders, &source);
         (if is_shared { Storage::SharedFolder } else { storage }, source)
     }
 }

@@ -5,12 +5,8 @@ use super::executor::Executor;
 use super::reporter::{Delivery, Reporter};
 use super::session::{AgentStreams, Session};
 use crate::kernel::{Shared, SimTime, StateDigest};
-use crate::model::RunInput;
-use crate::model::{ContainerAction, HostId, NodeDescription, NodeId, TaskId};
-use crate::protocol::{
-    AgentTimer, Assignments, CallId, CallResult, Component, DueHeartbeat, Effects, Response, RpcMessage,
-    SessionId, StreamItem, Timer,
-};
+use crate::model::{Setup, ContainerAction, HostId, NodeDescription, NodeId, TaskId};
+use crate::protocol::{AgentTimer, Assignments, CallId, CallResult, Component, DueHeartbeat, Effects, Response, RpcMessage, SessionId, StreamItem, Timer};
 
 /// Everything needed to create an agent.
 #[derive(Clone, Debug)]
@@ -22,7 +18,7 @@ pub(crate) struct AgentConfig {
     pub(crate) local_manager: bool,
     /// The managers known at first, from the join address or from the list on disk.
     pub(crate) managers: Arc<[HostId]>,
-    pub(crate) setup: Arc<RunInput>,
+    pub(crate) setup: Arc<Setup>,
     /// The seed of the run. Container names contain the texts of ids, which depend on it.
     pub(crate) seed: u64,
 }

@@ -26,22 +26,18 @@ mod transition;
 use std::sync::Arc;
 
 use self::container::Owner;
-pub(crate) use self::health::{CheckResult, CheckSeries, HealthMonitor, HealthVerdict, has_health_check};
 use self::images::ImageStore;
 use self::networks::LeftoverNetworks;
 use self::ports::HostPorts;
 use self::task_manager::TaskManager;
-pub(crate) use self::templates::expanded;
 use super::reporter::Reporter;
 use crate::kernel::{SortedMap, SortedSet, StateDigest};
-use crate::model::RunInput;
+use crate::model::{Setup, AttachedNetwork, ContainerAction, FactId, FileId, FileKind, HostId, NetworkAttachment, NetworkId, Task, TaskId, TaskState, TransportProtocol};
 use crate::model::initial_state::TaskFailure;
 use crate::model::setup::ImageProfile;
-use crate::model::{
-    AttachedNetwork, ContainerAction, FactId, FileId, FileKind, HostId, NetworkAttachment, NetworkId, Task,
-    TaskId, TaskState, TransportProtocol,
-};
 use crate::protocol::{AgentTimer, Assignment, Assignments, Effects, FileAssignment, NetworkOrder};
+pub(crate) use self::health::{CheckResult, CheckSeries, HealthMonitor, HealthVerdict, has_health_check};
+pub(crate) use self::templates::expanded;
 
 /// The tasks of a host, with their containers and the images that they use.
 #[derive(Clone, Debug, StateDigest)]
@@ -102,7 +98,7 @@ impl Provided {
 #[derive(Clone, Debug)]
 struct ExecutorHost {
     host: HostId,
-    setup: Arc<RunInput>,
+    setup: Arc<Setup>,
     seed: u64,
 }
 
@@ -139,7 +135,7 @@ impl Context<'_> {
 }
 
 impl Executor {
-    pub(super) fn new(host: HostId, setup: Arc<RunInput>, seed: u64) -> Self {
+    pub(super) fn new(host: HostId, setup: Arc<Setup>, seed: u64) -> Self {
         Executor {
             site: ExecutorHost { host, setup, seed },
             tasks: SortedMap::new(),

@@ -17,7 +17,7 @@ use reports::analysis::sites::fixes::SiteFixes;
 use reports::analysis::verdict_notes::VerdictNotes;
 use reports::formats::report::{report_beginning, report_end};
 use reports::locale::Locale;
-use reports::{PageView, PlacementExplanation, RaftHistory, RaftView, Remedy, Run, ScenarioInfo, extended_trace_line, perfetto_json, phrases, say, trace_header, trace_line};
+use reports::{PageView, PlacementExplanation, RaftHistory, RaftView, Remedy, Run, ScenarioInfo, perfetto_json, phrases, say, trace_header, trace_line};
 use scenarios::kubernetes::{self, Comparison};
 use scenarios::reporting::{answer_input, finished_run};
 use scenarios::runner::{self, RunObserver, RunOptions, RunOutcome, StateHashes};
@@ -26,7 +26,7 @@ use scenarios::{NoSuchTask, Scenario, ScenarioOptions, library};
 use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{ExtendedRecord, FactRecord};
+use sim_core::model::FactRecord;
 use sim_core::record::Keep;
 use sim_core::{Simulation, View};
 
@@ -37,8 +37,8 @@ use crate::failure::CliError;
 use crate::files::{NewFile, Output, Transaction, check_distinct, check_output_file, is_standard_output};
 use crate::progress::{self, RunBar, Steps};
 use crate::source::ScenarioSource;
-use crate::ties::Wanted;
-use crate::{ExitStatus, advice, controllers, output, secrets, ties};
+use crate::ties::{Wanted, self};
+use crate::{ExitStatus, advice, controllers, output, secrets};
 
 pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     if !arguments.without.is_empty() {
@@ -97,9 +97,9 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
         is_strict: arguments.strict,
         unexpected: outcome.unexpected_harm(&scenario),
         fails_on_harm: arguments.fail_on.is_some(),
-        controllers: VerdictNotes::of(&outcome.recording).controllers.clone(),
+        controllers: outcome.notes.controllers.clone(),
     };
-    notes.store_in(&mut outcome.recording);
+    outcome.notes = notes;
     let mut files = Transaction::default();
     let (raft, page) = observer.finish(&mut files)?;
     advice::check_causes(&scenario, &mut outcome);
@@ -162,7 +162,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
         },
         files,
     )?;
-    let passed = outcome.passed() && !VerdictNotes::of(&outcome.recording).fails();
+    let passed = outcome.passed() && !outcome.notes.fails();
     let status = if passed { ExitStatus::Passed } else { ExitStatus::Failed };
     // The process is about to end. Dropping a million tasks one by one would take seconds.
     std::mem::forget(outcome);
@@ -412,9 +412,6 @@ impl RunObserver for ProgressAndTrace {
         self.write_line(|| trace_line(record, objects));
     }
 
-    fn extended_fact(&mut self, record: &ExtendedRecord, objects: &ObjectIndex) {
-        self.write_line(|| extended_trace_line(record, objects));
-    }
 
     fn instant_over(&mut self, time: SimTime, view: View<'_>) {
         if let Some(raft) = &mut self.raft {

@@ -275,7 +275,7 @@ fn run_one(
         is_strict: arguments.strict,
         unexpected: outcome.unexpected_harm(scenario),
         fails_on_harm: arguments.fail_on.is_some(),
-        controllers: VerdictNotes::of(&outcome.recording).controllers.clone(),
+        controllers: outcome.notes.controllers.clone(),
     };
     let passed = outcome.passed() && moved.is_none() && !notes.fails();
     let mut text = heading(scenario, passed);

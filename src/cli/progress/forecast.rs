@@ -39,7 +39,7 @@ impl Forecast {
         let rest = rounded_span(SimDuration::from_secs(60 * seconds.div_ceil(60).min(1 << 24)));
         let mut sentences = vec![format!("note: at its pace so far, this run will take about {rest} more.")];
         sentences.extend(hindrance_sentences(view, now, 1, Locale::ENGLISH));
-        if simulation.skipped_time().is_none() && setup.extensions().shell.is_none() {
+        if simulation.skipped_time().is_none() && setup.shell.is_none() {
             sentences.push("To skip its steady periods, add `--set settings.fast_forward=true`.".to_owned());
         }
         Some(sentences.join(" "))

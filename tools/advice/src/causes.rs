@@ -9,8 +9,7 @@ use scenarios::budget::{Share, work};
 use scenarios::runner::RunOutcome;
 use sim_core::Recording;
 use sim_core::metrics::counterfactual::{Counterfactual, Omitted};
-use sim_core::model::{FaultKind, DockerCommand, Fact};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, DockerCommand, Fact};
 use sim_core::kernel::SortedSet;
 
 /// So many runs may lack the same commands and faults at different times, whatever they cost.
@@ -20,7 +19,7 @@ const ALIKE_MIN: u64 = 3;
 #[derive(PartialEq)]
 enum Kind<'a> {
     Command(&'a DockerCommand),
-    Fault(&'a FaultKind),
+    Fault(&'a Fault),
     Other(Omitted),
 }
 

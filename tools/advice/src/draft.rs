@@ -392,19 +392,19 @@ impl Draft {
 
     /// What the program of the service's first image does after the stop signal.
     pub(super) fn on_stop(&self) -> Option<OnStop> {
-        Some(self.setup.extensions().on_stop_of(&self.container()?.image))
+        Some(self.setup.on_stop_of(&self.container()?.image))
     }
 
     /// True if the program of the service's first image may wait for other services before it listens.
     pub(super) fn waits_for_others(&self) -> bool {
-        let needs = self.container().map(|container| self.setup.extensions().needs_of(&container.image));
+        let needs = self.container().map(|container| self.setup.needs_of(&container.image));
         needs.is_some_and(|needs| !needs.start.is_empty())
     }
 
     /// Sets what the programs of all images of the service do after the stop signal.
     pub(super) fn set_on_stop(&mut self, on_stop: OnStop) {
         for reference in self.image_references() {
-            self.setup.extensions_mut().on_stop.insert(image_key(&reference).into_owned(), on_stop);
+            self.setup.on_stop.insert(image_key(&reference).into_owned(), on_stop);
         }
     }
 

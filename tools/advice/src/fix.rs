@@ -16,12 +16,13 @@ use scenarios::source_map::SourceMap;
 use scenarios::source_file::SourceValue;
 use sim_core::kernel::SimDuration;
 use sim_core::model::Setup;
+use scenarios::Scenario;
 
 use crate::draft::Draft;
 
-/// The steps that lead from a set-up to its draft.
-pub(crate) fn steps(original: &Setup, draft: &Draft) -> Vec<FixStep> {
-    let comparison = Comparison { old: original, new: &draft.setup, draft, map: SourceMap::of(original) };
+/// The steps that lead from a scenario to its draft.
+pub(crate) fn steps(original: &Scenario, draft: &Draft) -> Vec<FixStep> {
+    let comparison = Comparison { old: &original.setup, new: &draft.setup, draft, map: SourceMap::of(original) };
     let mut steps = Steps::default();
     commands::compare(&comparison, &mut steps);
     programs::compare(&comparison, &mut steps);

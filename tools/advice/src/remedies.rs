@@ -3,7 +3,6 @@ use reports::analysis::losses::is_advised;
 use reports::analysis::run::is_long_run;
 use reports::{LossCounts, Remedy, Run, ScenarioInfo};
 use scenarios::Scenario;
-use scenarios::controllers::has_controllers;
 use scenarios::profile::Profiles;
 use scenarios::runner::RunOutcome;
 
@@ -27,7 +26,7 @@ pub trait Runner {
 /// The advice for a run that has kept its facts. A scenario with controllers gets none, because each further run would run their
 /// commands again from the start.
 pub fn remedies(scenario: &Scenario, outcome: &RunOutcome, runner: &mut dyn Runner) -> Vec<Remedy> {
-    if has_controllers(&scenario.setup) {
+    if !scenario.controllers.is_empty() {
         return Vec::new();
     }
     let (mut remedies, spent) = find_repairs(scenario, outcome, &mut |repair| runner.repair(repair));

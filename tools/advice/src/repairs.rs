@@ -8,7 +8,7 @@
 use reports::analysis::absences::AbsenceReason;
 use reports::analysis::repairs::ManualRepair;
 use reports::analysis::profile::Role;
-use sim_core::model::{FaultKind, Absence, NeedReaction, OomScope};
+use sim_core::model::{Fault, Absence, NeedReaction, OomScope};
 use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter, Rejection};
 use sim_core::node::StartFailure;
 use sim_core::metrics::obstacles::UpdateReaction;
@@ -396,31 +396,31 @@ impl HostProblem {
 
     /// The state in which a fault leaves its hosts. None if they only have to be started again.
     #[must_use]
-    pub fn of_fault(fault: &FaultKind) -> Option<Self> {
+    pub fn of_fault(fault: &Fault) -> Option<Self> {
         match fault {
-            FaultKind::Block { port, .. } => {
+            Fault::Block { port, .. } => {
                 (*port == sim_core::model::SwarmPort::Management).then_some(Self::ClosedPort)
             }
-            FaultKind::Cut { .. } | FaultKind::Slow { .. } | FaultKind::Loss { .. } => Some(Self::Network),
-            FaultKind::Readdress { .. } => Some(Self::NewAddress),
-            FaultKind::DiskFull { .. } => Some(Self::FullDisk),
-            FaultKind::SlowDisk { .. } => Some(Self::SlowDisk),
-            FaultKind::Crash { .. }
-            | FaultKind::LoseDisk { .. }
-            | FaultKind::Kill { .. }
-            | FaultKind::Stop { .. }
-            | FaultKind::Restart { .. }
-            | FaultKind::Freeze { .. }
-            | FaultKind::Thaw { .. }
-            | FaultKind::FreeDisk { .. }
-            | FaultKind::Heal { .. }
-            | FaultKind::GossipLoss { .. }
-            | FaultKind::BlockPackets(_)
-            | FaultKind::UnblockPackets(_)
-            | FaultKind::KillTask { .. }
-            | FaultKind::ByHand { .. }
-            | FaultKind::Push { .. }
-            | FaultKind::Registry { .. } => None,
+            Fault::Cut { .. } | Fault::Slow { .. } | Fault::Loss { .. } => Some(Self::Network),
+            Fault::Readdress { .. } => Some(Self::NewAddress),
+            Fault::DiskFull { .. } => Some(Self::FullDisk),
+            Fault::SlowDisk { .. } => Some(Self::SlowDisk),
+            Fault::Crash { .. }
+            | Fault::LoseDisk { .. }
+            | Fault::Kill { .. }
+            | Fault::Stop { .. }
+            | Fault::Restart { .. }
+            | Fault::Freeze { .. }
+            | Fault::Thaw { .. }
+            | Fault::FreeDisk { .. }
+            | Fault::Heal { .. }
+            | Fault::GossipLoss { .. }
+            | Fault::BlockPackets(_)
+            | Fault::UnblockPackets(_)
+            | Fault::KillTask { .. }
+            | Fault::ByHand { .. }
+            | Fault::Push { .. }
+            | Fault::Registry { .. } => None,
         }
     }
 }

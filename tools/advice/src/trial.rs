@@ -14,7 +14,6 @@ use scenarios::runner::progress::WithoutRepetitions;
 use scenarios::runner::{RunObserver, RunOutcome};
 use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::kernel::{SortIndirect, SimDuration, SortedMap, SortedSet};
-use sim_core::compat::notes::fault_of;
 use sim_core::model::{Fact, Failure, ObjectId, Setup, TrafficId};
 use sim_core::record::Keep;
 
@@ -262,7 +261,7 @@ impl Trial {
             if draft.overrules_commands { ", also where later commands set another value" } else { "" };
         let details = image_keys::describe(&scenario.setup, &draft) + later;
         let with_service = describe(&changes, &service, true) + &details;
-        let mut fix = fix::steps(&scenario.setup, &draft);
+        let mut fix = fix::steps(scenario, &draft);
         if fix.is_empty() {
             fix.push(FixStep { action: FixAction::Other(with_service.clone()), edits: Vec::new() });
         }
@@ -329,7 +328,7 @@ impl Trial {
     pub fn run_with_other_timing(&self) -> Option<RunOutcome> {
         let mut scenario = self.scenario.clone();
         let setup = &mut scenario.setup;
-        match setup.timeline.iter().position(|entry| fault_of(&entry.stimulus, setup.extensions()).is_some())
+        match setup.timeline.iter().position(|entry| entry.stimulus.fault().is_some())
         {
             Some(first) => {
                 for entry in &mut setup.timeline[first..] {
@@ -410,7 +409,7 @@ impl Trial {
     pub fn run_number(&self, number: usize) -> Option<RunOutcome> {
         let mut scenario = Cow::Borrowed(&self.scenario);
         if let Some(shift) = number.checked_sub(1) {
-            let proxies = scenario.to_mut().setup.extensions_mut().proxies.values_mut();
+            let proxies = scenario.to_mut().setup.proxies.values_mut();
             proxies.for_each(|proxy| proxy.poll_shift_percent = POLL_SHIFTS[shift]);
         }
         let outcome = Purpose::Advice.run(

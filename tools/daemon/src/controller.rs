@@ -220,7 +220,7 @@ impl Backend for Run<'_, '_> {
         _limit: SimDuration,
     ) -> Result<SentCommand, SessionError> {
         let parsed = parse_command(self.cluster(), line, input)?;
-        if let Some(address) = lab::adopted_address(self.cluster(), host, &parsed.command) {
+        if let Some(address) = lab::adopted_address(self.cluster(), host, &parsed) {
             self.engine.adopt_address(address);
         }
         let now = self.cluster().now();

@@ -15,7 +15,6 @@ use std::ops::RangeInclusive;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
-use docker_commands::ParsedCommand;
 use reports::locale::Locale;
 use reports::{Run, ScenarioInfo, page_json_in};
 use scenarios::cluster::{Cluster, CommandFailure, CommandOutput, QueryError, SimDuration, SimTime};
@@ -29,11 +28,11 @@ use stacks::Client;
 use self::checkpoints::{Checkpoints, Moment};
 use self::script::{Action, Entry, Origin};
 use self::shell::ShellHistory;
+use self::waiting::Waiting;
+use crate::clock::Clock;
 pub(crate) use self::shell::words_of;
 pub(crate) use self::transcript::{Serial, Transcript, TranscriptEntry};
-use self::waiting::Waiting;
 pub(crate) use self::waiting::{DEFAULT_MONITOR, is_changing};
-use crate::clock::Clock;
 
 /// The number of earlier states outside the simulation that are kept. They cannot be replayed.
 const EXTRAS_MAX: usize = 1_000;
@@ -109,13 +108,13 @@ pub(crate) fn parse_command(
     cluster: &Cluster,
     line: &str,
     input: Option<&str>,
-) -> Result<ParsedCommand, SessionError> {
-    let parsed = cluster.parse_extended_beside(line, input, &Client::without_files());
+) -> Result<DockerCommand, SessionError> {
+    let parsed = cluster.parse_command_beside(line, input, &Client::without_files());
     let mut parsed = parsed.map_err(|failure| match failure {
         CommandFailure::Refused { problem, .. } => SessionError(problem),
         CommandFailure::Failed(_) | CommandFailure::NoAnswer => SessionError(failure.to_string()),
     })?;
-    if let (DockerCommand::Swarm(SwarmCommand::Unlock { key }), Some(typed)) = (&mut parsed.command, input) {
+    if let (DockerCommand::Swarm(SwarmCommand::Unlock { key }), Some(typed)) = (&mut parsed, input) {
         *key = UnlockKey::Text(typed.trim().to_owned());
     }
     Ok(parsed)
@@ -400,7 +399,7 @@ impl<Extra: Clone + Default> SessionState<Extra> {
     fn terminal(&self) -> ShellSession {
         let cluster = self.cluster();
         let of_scripts =
-            cluster.simulation().view().setup().extensions().shell.iter().flat_map(|shell| &shell.exchanges);
+            cluster.simulation().view().setup().shell.iter().flat_map(|shell| &shell.exchanges);
         let exchanges =
             of_scripts.filter(|line| line.ended <= cluster.now()).chain(self.transcript().exchanges());
         let mut session = ShellSession::default();

@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use reports::analysis::controllers::{ControllerDefect, RequestSummary};
 use scenarios::cluster::{Cluster, SimDuration, SimTime, millis};
-use scenarios::cluster::processes::seam::{ApiRequest, ApiResponse, EngineApi, Process, Program, Progress, RequestKind, Resume, SharedProgram, Transfer, Yield, bind_programs};
+use scenarios::cluster::processes::seam::{ApiRequest, ApiResponse, EngineApi, Process, Program, Progress, RequestKind, Resume, SharedProgram, Transfer, Yield};
 use scenarios::controllers::DeclaredController;
 use scenarios::cluster::processes::EngineAccess;
 use serde::{Deserialize, Serialize};
@@ -13,6 +13,7 @@ use sim_core::model::standalone::Phase;
 use sim_core::cluster::view::standalone_containers;
 use sim_core::model::{HostId, Setup};
 use stacks::Client;
+use scenarios::Scenario;
 
 use crate::call::{Action, Container, Order};
 use crate::history::{Delivery, SentOrder};
@@ -67,8 +68,8 @@ impl SharedMailbox {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Gives the declared processes of a set-up their programs.
-    pub(crate) fn bind(&self, setup: &mut Setup) {
+    /// Gives the declared processes of a scenario their programs.
+    pub(crate) fn bind(&self, scenario: &mut Scenario) {
         let mut programs = Vec::new();
         for node in 0..NODES.len() {
             for (name, role) in
@@ -78,7 +79,7 @@ impl SharedMailbox {
                     .push((name, SharedProgram(Arc::new(Connection { node, role, mailbox: self.clone() }))));
             }
         }
-        bind_programs(setup, programs);
+        scenario.programs = programs;
     }
 }
 
@@ -261,7 +262,7 @@ fn carry_out(OrderMessage { order, version, .. }: &OrderMessage, engine: &mut En
 }
 
 fn docker(line: &str, engine: &mut EngineAccess<'_>) {
-    let command = engine.cluster().parse_extended_beside(line, None, &Client::without_files());
+    let command = engine.cluster().parse_command_beside(line, None, &Client::without_files());
     engine.send(line, command.expect("the name was checked"), None);
 }
 

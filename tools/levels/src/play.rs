@@ -45,9 +45,9 @@ impl Play {
     /// Runs a case up to its first call.
     pub(crate) fn new(level: &'static Level, case: Case) -> Self {
         let (mut scenario, mailbox) = (with_learner(level, &case), SharedMailbox::default());
-        mailbox.bind(&mut scenario.setup);
+        mailbox.bind(&mut scenario);
         let mut cluster = Harness::new().start(&scenario);
-        cluster.start_processes();
+        cluster.start_processes(&scenario);
         let first_call = level.report_period();
         let mut play = Play {
             desired: Desired { replicas: case.replicas, version: 1 },
@@ -197,8 +197,8 @@ impl Play {
         }
         let (name, node) = victims.swap_remove(choice.checked_rem(victims.len())?);
         let line = format!("kill {name}");
-        let command = self.cluster.parse_extended_beside(&line, None, &Client::without_files());
-        self.cluster.send_parsed(Some(host_of(node)), &line, command.expect("the name was checked"));
+        let command = self.cluster.parse_command_beside(&line, None, &Client::without_files());
+        self.cluster.send_command(Some(host_of(node)), &line, command.expect("the name was checked"));
         Some(Event::Crashed { name, node })
     }
 

@@ -2,7 +2,6 @@
 use reports::locale::Locale;
 use reports::say;
 use scenarios::runner::progress::Unmet;
-use scenarios::expect::extended_key;
 use scenarios::runner::RunOutcome;
 use scenarios::{ClusterCondition, ExpectationSubject, NodeCondition, Replica, RequestCount, Scenario, ServiceCondition, TaskCondition, TrafficCondition, When};
 use sim_core::kernel::{SimDuration, SimTime};
@@ -37,7 +36,7 @@ pub(super) fn of_expectation(
     }
     let condition = unmet.and_then(|unmet| unmet.condition.as_ref());
     let host = |host| host_name(scenario, host);
-    let (subject, name, mut properties): (_, _, Vec<_>) = match &expectation.subject {
+    let (subject, name, properties): (_, _, Vec<_>) = match &expectation.subject {
         ExpectationSubject::Service { name, conditions } => {
             ("service", name.clone(), conditions.iter().map(service_key).collect())
         }
@@ -67,7 +66,6 @@ pub(super) fn of_expectation(
         }
         ExpectationSubject::Command { .. } => return as_written(),
     };
-    properties.extend(expectation.extended_conditions().iter().map(extended_key));
     match (condition, expectation.when) {
         (Some((index, value)), _) => {
             (at, say!(locale, &format!("mission-seen-{subject}.{}", properties[*index]), name, value))
@@ -109,6 +107,9 @@ fn service_key(condition: &ServiceCondition) -> &'static str {
         ServiceCondition::Pending(_) => "pending",
         ServiceCondition::Tasks(_) => "tasks",
         ServiceCondition::Update(_) => "update",
+        ServiceCondition::Alive(_) => "alive",
+        ServiceCondition::Data(_) => "data",
+        ServiceCondition::Objective(objective) => objective.key(),
     }
 }
 
@@ -118,6 +119,7 @@ fn node_key(condition: &NodeCondition) -> &'static str {
         NodeCondition::Availability(_) => "availability",
         NodeCondition::Manager(_) => "manager",
         NodeCondition::Running(_) => "running",
+        NodeCondition::Alive(_) => "alive",
     }
 }
 
@@ -134,5 +136,6 @@ fn cluster_key(condition: &ClusterCondition) -> &'static str {
     match condition {
         ClusterCondition::Leader(_) => "leader",
         ClusterCondition::Ready(_) => "ready",
+        ClusterCondition::Containers(_) => "alive",
     }
 }

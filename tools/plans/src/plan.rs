@@ -204,7 +204,7 @@ pub fn metered_plan(
     }
     let setup = Arc::make_mut(&mut prepared.setup);
     setup.settings.ties = options.ties;
-    setup.extensions_mut().on_stop.extend(options.on_stop.clone());
+    setup.on_stop.extend(options.on_stop.clone());
     let diagnoses = match question.cluster {
         Target::Dump { dump, .. } => present::diagnoses(dump),
         Target::Nodes { .. } => Vec::new(),

@@ -19,9 +19,9 @@ use sim_core::model::{GenericResource, Labels, Setup};
 use stacks::{Client, StackFile};
 
 pub use self::deployment::Deployment;
+pub use self::variables::SavedVariables;
 pub(crate) use self::traffic::sites_text;
 use self::traffic::{TRAFFIC_SECONDS, Traffic};
-pub use self::variables::SavedVariables;
 use crate::error::PlanError;
 use crate::inputs::assumed::NodeSize;
 use crate::inputs::assumed::dump::{add_proxies, complete, proxy_images};
@@ -274,7 +274,7 @@ fn write_cluster(prepared: &Prepared, text: &mut String) {
     };
     write_list(
         "shared_folders",
-        prepared.setup.extensions().shared_folders.iter().map(|folder| scalar(folder)).collect(),
+        prepared.setup.shared_folders.iter().map(|folder| scalar(folder)).collect(),
     );
     let existing = &prepared.setup.initial.existing;
     let networks = existing.networks.iter().map(|network| scalar(&network.annotations.name));

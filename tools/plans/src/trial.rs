@@ -29,29 +29,28 @@ use sim_core::record::Recording;
 use trials::{Goal, STABLE_PERIOD, Settled, Unsettled, remaining_obstacles};
 
 use self::deployed::{FinishedRun, Snapshot};
-pub(crate) use self::deploying_node::DeployingNodeTrial;
 use self::forecast::Forecast;
-pub use self::obstacle::NodeReason;
+use self::progress::node_memory;
+use self::refusal::deploy_stack;
+use self::start::StartCache;
+use self::traffic::Senders;
+use crate::inputs::{Prepared, assumed};
+use crate::words::belongs;
+pub(crate) use self::deploying_node::DeployingNodeTrial;
 pub(crate) use self::obstacle::{Blockage, rejected_nodes};
 pub(crate) use self::outcome::{End, Gap, Outcome, ServiceOutcome, TaskEnd};
 pub(crate) use self::parallel::in_parallel;
-use self::progress::node_memory;
 pub(crate) use self::progress::{eligible_nodes, free_memory, is_healthy, working};
 pub(crate) use self::refusal::Refusal;
-use self::refusal::deploy_stack;
-pub use self::requests::RequestLoss;
 pub(crate) use self::requests::{Cause, FailureBatch, WayOutcome, causes_by_frequency, failures};
 pub(crate) use self::runs::{Runs, full_name};
-pub use self::services::{Action, ServicePlan};
 pub(crate) use self::services::{Downtime, Ending};
 pub(crate) use self::stacks::deploy_all;
-use self::start::StartCache;
-pub(crate) use self::traffic::DeclaredIn;
-pub(crate) use self::traffic::ENTRY_CHECK;
-use self::traffic::Senders;
+pub(crate) use self::traffic::{DeclaredIn, ENTRY_CHECK};
+pub use self::obstacle::NodeReason;
+pub use self::requests::RequestLoss;
+pub use self::services::{Action, ServicePlan};
 pub use self::what_if::WhatIf;
-use crate::inputs::{Prepared, assumed};
-use crate::words::belongs;
 
 /// The longest restart delay that is sat out while requests are sent. The [`Forecast`] looks beyond longer ones at less cost.
 const RESTART_DELAY_MAX: SimDuration = secs(60);
@@ -178,7 +177,7 @@ impl Trial<'_> {
     fn time_to_have_data(&self) -> SimDuration {
         let old = self.prepared.was.iter().flat_map(|was| &was.services);
         let images = old.map(|create| &create.spec.task.container.image);
-        let with_data = images.filter(|image| self.setup.extensions().data_of(image).is_some());
+        let with_data = images.filter(|image| self.setup.data_of(image).is_some());
         let times = with_data.map(|image| self.setup.images.profile(image, HostId(0)).server.listens_after);
         times.max().unwrap_or_default()
     }
@@ -191,7 +190,7 @@ impl Trial<'_> {
             let profiles = image.on.values().chain([&image.profile]);
             let listens_after =
                 profiles.map(|profile| profile.server.listens_after).max().unwrap_or_default();
-            let needs = &self.setup.extensions().needs_of(name).start;
+            let needs = &self.setup.needs_of(name).start;
             match needs.iter().filter_map(|need| need.retry_every).max() {
                 _ if self.prepared.uncalled_images.iter().any(|image| image_key(image) == *name) => {}
                 Some(retry_interval) => chained = chained + retry_interval + listens_after,
@@ -229,11 +228,13 @@ fn poll_offset(poll: SimDuration, seed: u64) -> SimDuration {
 
 /// The story from the deployment on.
 fn story(mut recording: Recording, first_fact: usize, start: SimTime) -> String {
-    recording.facts.drain(..first_fact.min(recording.facts.len()));
+    // Earlier details stay, because remarks depend on what proxies and programs did before.
+    let first = recording.facts.get(first_fact).map(|record| record.id);
+    recording.facts.retain(|record| record.fact.is_detail() || first.is_some_and(|first| first <= record.id));
     // The plan has its own summary of failed requests.
     recording.facts.retain(|record| !matches!(record.fact, Fact::RequestsFailed(_)));
     // Only a part of a story leaves out the remarks on what proxies did earlier.
-    match recording.extended_facts().first().is_some_and(|record| record.time < start) {
+    match recording.details().next().is_some_and(|record| record.time < start) {
         true => reports::story_between(&recording, start, SimTime::FAR_FUTURE).to_string(),
         false => reports::story(&recording).to_string(),
     }

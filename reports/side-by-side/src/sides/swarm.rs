@@ -2,8 +2,7 @@
 mod stopping;
 
 use sim_core::Recording;
-use sim_core::record::events::{Events, Faults};
-use sim_core::model::{FaultKind, RunInput, BackendEvent, CommandId, ContainerEvent, Fact, FactRecord, FailureCause, HostId, NodeId, NodeState, ServiceId, ServiceMode, ServiceSpec, Setup, TaskId, TaskSpec, TaskState, TrafficId, UpdateState};
+use sim_core::model::{Fault, Setup, BackendEvent, CommandId, ContainerEvent, Fact, FactRecord, FailureCause, HostId, NodeId, NodeState, ServiceId, ServiceMode, ServiceSpec, TaskId, TaskSpec, TaskState, TrafficId, UpdateState};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::{Label, keys};
 use sim_core::model::details::ErrorKind;
@@ -37,13 +36,13 @@ fn without_leader(setup: &Setup, recording: &Recording) -> Vec<SimTime> {
     let mut leaderless_since = None;
     let mut times = Vec::new();
     for record in &recording.facts {
-        let stops_leader = recording.census.fault(record).is_some_and(|fault| {
+        let stops_leader = recording.record.fact.fault().is_some_and(|fault| {
             let stops = matches!(
                 fault,
-                FaultKind::Crash { .. }
-                    | FaultKind::LoseDisk { .. }
-                    | FaultKind::Kill { .. }
-                    | FaultKind::Stop { .. }
+                Fault::Crash { .. }
+                    | Fault::LoseDisk { .. }
+                    | Fault::Kill { .. }
+                    | Fault::Stop { .. }
             );
             stops && leader.is_some_and(|host| fault.hosts().contains(&host))
         });
@@ -91,7 +90,7 @@ struct Reader<'a> {
 }
 
 impl Side {
-    pub(crate) fn of_swarm(setup: &RunInput, recording: &Recording, translation: &Translation) -> Self {
+    pub(crate) fn of_swarm(setup: &Setup, recording: &Recording, translation: &Translation) -> Self {
         let mut reader = Reader {
             setup,
             recording,
@@ -126,7 +125,7 @@ impl Side {
 
 impl<'a> Reader<'a> {
     /// Sums up the requests of a source that `began` to send.
-    fn read_source(&mut self, input: &RunInput, id: TrafficId, began: SimTime) {
+    fn read_source(&mut self, input: &Setup, id: TrafficId, began: SimTime) {
         let Some(source) = input.traffic.get(id.0 as usize) else { return };
         let Some(tally) = self.recording.tallies.get(id.0 as usize) else { return };
         let first = SimTime::from_secs(self.translation.counted_from.get(&source.name).copied().unwrap_or(0));
@@ -231,7 +230,7 @@ impl<'a> Reader<'a> {
                 let fault = self.recording.fault_behind(record.id).map(|origin| &*origin.kind);
                 let is_loss = matches!(
                     fault,
-                    Some(FaultKind::Crash { .. } | FaultKind::Kill { .. } | FaultKind::Cut { .. })
+                    Some(Fault::Crash { .. } | Fault::Kill { .. } | Fault::Cut { .. })
                 );
                 let rule = if is_loss { ": managers wait 10 to 20 s for a leader" } else { "" };
                 Some(

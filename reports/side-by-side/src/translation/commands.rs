@@ -2,10 +2,7 @@
 //! story shows the command.
 use kubernetes::setup::{Action, Command};
 use reports::{Tone, phrases};
-use sim_core::model::command::{
-    ContainerCommand, ExtendedCommand, LabelChange, NodeChange, NodeCommand, NodeReference, STACK_LABEL,
-    ServiceCommand, ServiceCreate, SpecChange, StackCommand, SwarmCommand, UpdateConfigChange, scale,
-};
+use sim_core::model::command::{ContainerCommand, LabelChange, NodeChange, NodeCommand, NodeReference, STACK_LABEL, ServiceCommand, ServiceCreate, SpecChange, StackCommand, SwarmCommand, UpdateConfigChange, scale};
 use sim_core::model::details::{CommandDetails, ErrorKind, ObjectKind};
 use sim_core::model::{CommandId, DockerCommand, HostId, NodeRole, UpdateConfig};
 
@@ -64,9 +61,9 @@ impl Translator<'_> {
         let sent = self.judge(host, line, recording.command_details(id));
         let steps_before = self.output.setup.steps.len();
         self.reason = phrases::typed(line).into();
-        self.addresses.extend(swarm.extensions().adopted_addresses.get(&id).map(|address| (host, *address)));
-        let is_shown = match (swarm.command(id).extended.as_deref(), command) {
-            (Some(ExtendedCommand::UpdateNode { node, spec }), _) if !sent.is_rejected => {
+        self.addresses.extend(swarm.adopted_addresses.get(&id).map(|address| (host, *address)));
+        let is_shown = match command {
+            DockerCommand::Node(NodeCommand::Replace { node, spec }) if !sent.is_rejected => {
                 let Some(host) = self.host_of(node, host) else { return };
                 // The API replaces the whole spec, so labels that it does not repeat are removed.
                 let old_labels = self.nodes[node_of(host).0]
@@ -82,19 +79,19 @@ impl Translator<'_> {
                 self.change_node(host, &NodeChange { role, availability, labels });
                 true
             }
-            (Some(ExtendedCommand::Volume(_)), _) => self.skip_command("`docker volume`"),
-            (Some(ExtendedCommand::Local(_)), _) => {
+            DockerCommand::Volume(_) => self.skip_command("`docker volume`"),
+            DockerCommand::Local(_) => {
                 self.skip_command("`docker run`, bridge networks and images")
             }
-            (_, DockerCommand::Service(command)) => self.service_command(command, &sent),
-            (_, DockerCommand::Stack(command)) => self.stack_command(command, &sent),
-            (_, DockerCommand::Node(command)) => self.node_command(command, &sent),
-            (_, DockerCommand::Swarm(command)) => self.swarm_command(command, &sent),
-            (_, DockerCommand::Container(command)) => self.container_command(command, &sent),
-            (_, DockerCommand::Network(_)) => self.skip_command("`docker network`"),
-            (_, DockerCommand::File(_)) => self.skip_command("`docker secret` and `docker config`"),
-            (_, DockerCommand::Info | DockerCommand::FormattedInfo(_) | DockerCommand::Version(_))
-            | (_, DockerCommand::ContainerList { .. }) => false,
+            DockerCommand::Service(command) => self.service_command(command, &sent),
+            DockerCommand::Stack(command) => self.stack_command(command, &sent),
+            DockerCommand::Node(command) => self.node_command(command, &sent),
+            DockerCommand::Swarm(command) => self.swarm_command(command, &sent),
+            DockerCommand::Container(command) => self.container_command(command, &sent),
+            DockerCommand::Network(_) => self.skip_command("`docker network`"),
+            DockerCommand::File(_) => self.skip_command("`docker secret` and `docker config`"),
+            DockerCommand::Info | DockerCommand::FormattedInfo(_) | DockerCommand::Version(_)
+            | DockerCommand::ContainerList { .. } => false,
         };
         if self.output.setup.steps.len() > steps_before {
             self.output.commands.insert(id);

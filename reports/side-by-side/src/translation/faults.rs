@@ -2,8 +2,7 @@
 
 use kubernetes::setup::{Action, Command, Place, Victim};
 use reports::{Tone, on_one_line};
-use sim_core::model::{FaultKind, self, ContainerEvent, Fact, HostId};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, self, ContainerEvent, Fact, HostId};
 use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::{SortedMap, SortedSet};
 
@@ -19,18 +18,18 @@ fn place(place: model::Place) -> Place {
 }
 
 impl Translator<'_> {
-    pub(super) fn fault(&mut self, fault: &FaultKind) {
-        self.reason = self.recording.census.fault_name(fault).into();
+    pub(super) fn fault(&mut self, fault: &Fault) {
+        self.reason = self.recording.census.names().fault(fault).into();
         match fault {
-            FaultKind::Crash { hosts } if self.settings.loses_counterpart => {
+            Fault::Crash { hosts } if self.settings.loses_counterpart => {
                 hosts.iter().for_each(|host| self.crash_counterpart(*host));
             }
-            FaultKind::Crash { hosts } => self.stop(hosts, Action::PowerOff),
-            FaultKind::LoseDisk { hosts } => {
+            Fault::Crash { hosts } => self.stop(hosts, Action::PowerOff),
+            Fault::LoseDisk { hosts } => {
                 self.stop(hosts, Action::PowerOff);
                 self.left.extend(hosts.iter().copied());
             }
-            FaultKind::Kill { hosts, .. } | FaultKind::Stop { hosts } => {
+            Fault::Kill { hosts, .. } | Fault::Stop { hosts } => {
                 self.stop(hosts, Action::StopKubelet);
                 for (name, _) in self.services.iter().filter(|(_, service)| service.template.probes.is_some())
                 {
@@ -43,42 +42,42 @@ impl Translator<'_> {
                     .assumed
                     .highlight("the end of an engine is that of a kubelet and its part of the control plane, while pods run on", "");
             }
-            FaultKind::Restart { hosts } => self.restart(hosts),
-            FaultKind::Freeze { hosts } => {
+            Fault::Restart { hosts } => self.restart(hosts),
+            Fault::Freeze { hosts } => {
                 for host in hosts.iter().copied() {
                     self.note_disruption(host);
                     self.add_step(Action::Freeze(node_of(host)));
                 }
             }
-            FaultKind::Thaw { hosts } => {
+            Fault::Thaw { hosts } => {
                 hosts.iter().for_each(|host| self.add_step(Action::Thaw(node_of(*host))))
             }
-            FaultKind::Cut { from, to, one_way } | FaultKind::Heal { from, to, one_way } => {
+            Fault::Cut { from, to, one_way } | Fault::Heal { from, to, one_way } => {
                 let action = if fault.is_repair() { Action::Heal } else { Action::Cut };
                 self.add_step(action(place(*from), place(*to)));
                 if !one_way {
                     self.add_step(action(place(*to), place(*from)));
                 }
-                if let (FaultKind::Cut { .. }, model::Place::Host(host)) = (fault, from) {
+                if let (Fault::Cut { .. }, model::Place::Host(host)) = (fault, from) {
                     self.note_disruption(*host);
                 }
                 self.output
                     .assumed
                     .highlight("in both systems, a container behind a cut counts as serving", "");
             }
-            FaultKind::KillTask { task } => self.kill_container(task, false),
-            FaultKind::ByHand { task, .. } => self.kill_container(task, true),
-            FaultKind::Slow { .. } | FaultKind::Loss { .. } | FaultKind::GossipLoss { .. } => {
+            Fault::KillTask { task } => self.kill_container(task, false),
+            Fault::ByHand { task, .. } => self.kill_container(task, true),
+            Fault::Slow { .. } | Fault::Loss { .. } | Fault::GossipLoss { .. } => {
                 self.withhold_all("slow and lossy links")
             }
-            FaultKind::Block { .. } | FaultKind::BlockPackets(_) | FaultKind::UnblockPackets(_) => {
+            Fault::Block { .. } | Fault::BlockPackets(_) | Fault::UnblockPackets(_) => {
                 self.withhold_all("closed ports")
             }
-            FaultKind::DiskFull { .. } | FaultKind::FreeDisk { .. } => self.withhold_all("full disks"),
-            FaultKind::Readdress { .. } => self.withhold_all("new addresses of hosts"),
-            FaultKind::Push { .. } => self.withhold_all("tags that are pushed again"),
-            FaultKind::Registry { .. } => self.withhold_all("faults of registries"),
-            FaultKind::SlowDisk { .. } => self.withhold_all("slow disks"),
+            Fault::DiskFull { .. } | Fault::FreeDisk { .. } => self.withhold_all("full disks"),
+            Fault::Readdress { .. } => self.withhold_all("new addresses of hosts"),
+            Fault::Push { .. } => self.withhold_all("tags that are pushed again"),
+            Fault::Registry { .. } => self.withhold_all("faults of registries"),
+            Fault::SlowDisk { .. } => self.withhold_all("slow disks"),
         }
     }
 
@@ -107,7 +106,7 @@ impl Translator<'_> {
     /// Translates what is wrong with an imported cluster from the start: nodes that are Down, and tasks that fail
     /// or wait.
     pub(super) fn translate_initial_faults(&mut self) {
-        let state = &self.swarm.extensions().initial_state;
+        let state = &self.swarm.initial_state;
         self.stop(&Vec::from_iter(state.down.iter().copied()), Action::PowerOff);
         for host in &state.down {
             if !self.nodes[node_of(*host).0].is_cordoned {

@@ -286,7 +286,7 @@ impl Translator<'_> {
     /// True if the scenario says where the program of a service keeps data.
     fn declares_data(&self, spec: &ServiceSpec) -> bool {
         let container = &spec.task.container;
-        let data = self.swarm.program(&container.image).data.as_ref();
+        let data = self.swarm.data_or_variables_of(&container.image);
         data.is_some_and(|data| !data.paths_of(container).is_empty())
     }
 

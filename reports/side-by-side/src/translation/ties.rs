@@ -2,7 +2,6 @@
 //! meets the same services in both systems wherever their rules allow it.
 use std::sync::Arc;
 
-use sim_core::record::events::Faults;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::{Fact, TaskState};
 
@@ -52,7 +51,7 @@ impl Translator<'_> {
                     None
                 }
                 _ => {
-                    last_disruption = census.fault(record).map_or(last_disruption, |_| record.time);
+                    last_disruption = record.fact.fault().map_or(last_disruption, |_| record.time);
                     None
                 }
             };

@@ -65,7 +65,7 @@ impl Translator<'_> {
     }
 
     fn has_varying_rate(&self, source: &setup::Traffic) -> bool {
-        self.swarm.extensions().rate_curves.contains_key(&source.name)
+        self.swarm.rate_curves.contains_key(&source.name)
     }
 
     /// True unless a single replica could serve all sources of a service in time, even four standard deviations above their mean.
@@ -124,12 +124,12 @@ impl Translator<'_> {
             ),
             (clients.backoff.is_some() && source.client.retries > 0, "retries with backoff"),
             (
-                images().any(|image| self.swarm.program(image).error_rate != setup::ErrorRate::default()),
+                images().any(|image| self.swarm.error_rate_of(image) != setup::ErrorRate::default()),
                 "requests to a program that answers with errors",
             ),
             (self.has_varying_rate(source), "a rate of requests that varies"),
             (source.sends_datagrams(), "requests over UDP"),
-            (images().any(|image| self.swarm.program(image).proxy.is_some()), "requests through a proxy"),
+            (images().any(|image| self.swarm.proxy_of(image).is_some()), "requests through a proxy"),
             (servers().any(|server| !server.calls.is_empty()), "requests that cause further calls"),
             (
                 servers().any(|server| self.can_overload(source, server)),

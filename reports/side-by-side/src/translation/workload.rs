@@ -161,7 +161,7 @@ impl Translator<'_> {
         if has_networks {
             self.output.left_out.add(super::NETWORKS, "");
         }
-        self.settings.apply(&mut workload);
+        crate::settings::apply_settings(self.settings, &mut workload);
         let template = Arc::clone(&workload.template);
         let before = self.services.get(&name).map(|known| known.spec.clone());
         let previous = self.services.remove(&name).and_then(|known| match known.template == template {

@@ -109,7 +109,7 @@ pub(super) fn cases(run: &Run<'_>) -> Vec<Anomaly> {
     for (index, _) in recording.tallies.iter().enumerate().filter(|(_, tally)| tally.total().sent > 0) {
         uses.extend(SharedName::of_traffic(TrafficId::from_index(index), run));
     }
-    let needs = &run.view.setup().extensions().needs;
+    let needs = &run.view.setup().needs;
     for client in recording.specs.present(recording.ended) {
         let Some(needs) = find_by_image(&client.task.container.image, |key| needs.get(key)) else { continue };
         for need in needs.start.iter().map(|start| &start.need).chain(&needs.health) {

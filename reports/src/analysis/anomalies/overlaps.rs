@@ -5,8 +5,7 @@ use std::ops::Range;
 use sim_core::Recording;
 use sim_core::metrics::obstacles::UpdateOutcome;
 use sim_core::invariants::Exception;
-use sim_core::model::{FaultKind, DataEvent, Fact, FactId, FactRecord, HostId, NodeId, NodeState, ServiceId, ServiceMode, TaskId, TaskState, UpdateState};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, DataEvent, Fact, FactId, FactRecord, HostId, NodeId, NodeState, ServiceId, ServiceMode, TaskId, TaskState, UpdateState};
 use sim_core::record::restart_loops::Replica;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::Setup;
@@ -218,7 +217,7 @@ impl<'a> History<'a> {
         let entry =
             objects.silencing_fault(loss).map(|fault| fault.id).or(self.recording.origins.nearest(loss));
         let fault = entry.and_then(|entry| objects.faults().get(entry));
-        (!fault.is_some_and(|fault| matches!(*fault.kind, FaultKind::Freeze { .. }))).then_some(entry)
+        (!fault.is_some_and(|fault| matches!(*fault.kind, Fault::Freeze { .. }))).then_some(entry)
     }
 
     /// Why a task that had to wait for an old one was started while that was still stopping.

@@ -4,10 +4,9 @@ use std::sync::Arc;
 
 use sim_core::Recording;
 use sim_core::model::obstacle::Obstacle;
-use sim_core::record::events::{Events, Faults};
 use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
-use sim_core::model::command::{ContainerCommand, DockerCommand, ExtendedCommand, FileCommand, NetworkCommand, NodeCommand, ServiceCommand, StackCommand, SwarmCommand, VolumeCommand};
-use sim_core::model::details::{Action, ErrorReason, ObjectKind, Precondition};
+use sim_core::model::command::{ContainerCommand, DockerCommand, FileCommand, NetworkCommand, NodeCommand, ServiceCommand, StackCommand, SwarmCommand, VolumeCommand};
+use sim_core::model::details::{ErrorReason, ObjectKind, Precondition};
 use sim_core::model::setup::Stimulus;
 use sim_core::model::{CommandId, Fact, FactId, FactRecord, HostId, Subject};
 
@@ -159,7 +158,7 @@ fn is_update(command: CommandId, recording: &Recording) -> bool {
 /// All commands in order, except those of scripts, which have their transcript.
 pub(super) fn of_timeline(run: &Run<'_>) -> Vec<CommandRun> {
     let exchanges =
-        run.view.setup().extensions().shell.as_ref().map_or(&[][..], |session| &session.exchanges);
+        run.view.setup().shell.as_ref().map_or(&[][..], |session| &session.exchanges);
     let is_of_script = |time: SimTime| {
         let begun = exchanges.partition_point(|exchange| exchange.at <= time);
         exchanges[..begun].last().is_some_and(|exchange| time <= exchange.ended)
@@ -236,7 +235,7 @@ pub(super) fn distinct_entries(
 /// True for a command that the timeline gives at its start, even if it has had to wait for those before it.
 fn is_setup(record: &FactRecord, recording: &Recording) -> bool {
     let Fact::Command { command, .. } = record.fact else { return record.time == SimTime::ZERO };
-    let timeline = recording.setup().map_or(&[][..], |setup| &setup.timeline);
+    let timeline = &recording.setup.timeline;
     timeline.iter().take_while(|entry| entry.at == SimTime::ZERO).any(|entry| {
         matches!(&entry.stimulus, Stimulus::Commands { commands, .. } if commands.iter().any(|typed| typed.id == command))
     })
@@ -244,12 +243,6 @@ fn is_setup(record: &FactRecord, recording: &Recording) -> bool {
 
 /// True for a command whose purpose is its output.
 pub(super) fn only_reads(command: CommandId, run: &Run<'_>) -> bool {
-    if let Some(extended) = run.view.setup().extensions().commands.get(&command) {
-        return matches!(
-            **extended,
-            ExtendedCommand::Volume(VolumeCommand::List(_) | VolumeCommand::Inspect { .. })
-        );
-    }
     let Some(command) = run.recording.census.names().command(command) else { return false };
     match command {
         DockerCommand::Info
@@ -279,6 +272,8 @@ pub(super) fn only_reads(command: CommandId, run: &Run<'_>) -> bool {
         DockerCommand::File(command) => {
             matches!(command, FileCommand::List(..) | FileCommand::Inspect { .. })
         }
+        DockerCommand::Volume(command) => matches!(command, VolumeCommand::List(_) | VolumeCommand::Inspect { .. }),
+        DockerCommand::Local(_) => false,
         DockerCommand::Stack(command) => {
             !matches!(command, StackCommand::Deploy(_) | StackCommand::Remove { .. })
         }

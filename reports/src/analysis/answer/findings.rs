@@ -5,7 +5,6 @@ use std::ops::Range;
 use sim_core::Recording;
 use sim_core::model::obstacle::{Obstacle, ObstacleKind, Rejection};
 use sim_core::invariants::Exception;
-use sim_core::record::events::Faults;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{FactId, HostId, ObjectId, ServiceId, TrafficId};
 

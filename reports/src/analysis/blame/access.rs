@@ -1,6 +1,5 @@
 //! Clients that cannot reach a service because of its ports or networks.
 use sim_core::Recording;
-use sim_core::record::events::Events;
 use sim_core::model::setup::by_image::has_image_key;
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::{Origin, Traffic};
@@ -52,7 +51,7 @@ pub(crate) fn is_misconfigured(record: &FactRecord, recording: &Recording) -> bo
 
 /// True if requests like `failed` would fail at `time` for lack of a common network or of a published port.
 pub(super) fn lacks_access(failed: &RequestsFailed, time: SimTime, recording: &Recording) -> bool {
-    let Some(setup) = recording.setup() else { return false };
+    let setup = &*recording.setup;
     let source = &setup.traffic[failed.via.unwrap_or(failed.traffic).index()];
     let is_apart = || without_common_network(source, time, recording).is_some();
     let is_unpublished = || lacks_port(source, time, recording);
@@ -62,10 +61,9 @@ pub(super) fn lacks_access(failed: &RequestsFailed, time: SimTime, recording: &R
 
 /// Whether the labels of a service ask for the requests that a source sends to a proxy. None if it sends to no proxy.
 pub(crate) fn has_route(spec: &ServiceSpec, source: &Traffic, recording: &Recording) -> Option<bool> {
-    let extensions = recording.setup()?.extensions();
     let container = &recording.specs.until(&source.service, recording.ended).next_back()?.task.container;
     let declared =
-        Reviewer::new(extensions.proxy_of(&container.image)?, container).declared(&spec.annotations.labels);
+        Reviewer::new(recording.setup.proxy_of(&container.image)?, container).declared(&spec.annotations.labels);
     Some(
         extensions
             .urls

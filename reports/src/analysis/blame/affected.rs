@@ -6,7 +6,6 @@ use sim_core::Recording;
 use sim_core::traffic::{LatencyHistogram, Counts, Tally};
 use sim_core::metrics::impact::is_from_users;
 use sim_core::metrics::counterfactual::{Counterfactual, StepLatencies};
-use sim_core::record::events::Events;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{Failure, FailureCause, ObjectId, RequestsFailed, TrafficId};
 
@@ -204,6 +203,6 @@ pub(crate) fn step_latencies(recording: &Recording) -> StepLatencies {
 }
 
 pub(super) fn users(recording: &Recording) -> impl Iterator<Item = TrafficId> {
-    let sources = recording.setup().into_iter().flat_map(|setup| &setup.traffic).enumerate();
+    let sources = recording.setup.traffic.iter().enumerate();
     sources.filter(|(_, source)| is_from_users(source)).map(|(index, _)| TrafficId::from_index(index))
 }

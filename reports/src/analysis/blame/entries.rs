@@ -2,7 +2,6 @@
 
 use sim_core::Recording;
 use sim_core::metrics::impact::is_from_users;
-use sim_core::record::events::{Events, Faults};
 use sim_core::kernel::{SortIndirect, SimTime, SortedMap, SortedSet};
 use sim_core::model::command::{NodeChange, NodeCommand, ServiceCommand, StackCommand, SwarmCommand};
 use sim_core::model::{Availability, CommandId, DockerCommand, Fact, FactId, FactRecord, ObjectId, Subject, TaskState, TrafficId};
@@ -75,7 +74,7 @@ pub(super) fn traffic_starts(recording: &Recording) -> Vec<TrafficStart> {
     let mut starts = Vec::new();
     for record in &recording.facts {
         if let Fact::Traffic { traffic } = record.fact
-            && recording.setup().is_some_and(|setup| is_from_users(&setup.traffic[traffic.index()]))
+            && is_from_users(&recording.setup.traffic[traffic.index()])
         {
             starts.push(TrafficStart { fact: record.id, time: record.time, source: traffic });
         }
@@ -128,7 +127,7 @@ fn may_change_without_fact(record: &FactRecord, recording: &Recording) -> bool {
     let removes_labels =
         node_change(record, recording).is_some_and(|change| !change.labels.remove.is_empty());
     let updates_swarm =
-        matches!(objects.names().command(command), Some(DockerCommand::Swarm(SwarmCommand::Update { .. })));
+        matches!(objects.names().command(command), Some(DockerCommand::Swarm(SwarmCommand::Update(_) | SwarmCommand::Replace(_))));
     may_be_thwarted || removes_labels || updates_swarm
 }
 
@@ -193,7 +192,7 @@ fn requested_services(recording: &Recording) -> SortedSet<String> {
         let Fact::RequestsFailed(failed) = &record.fact else { return None };
         Some(recording.census.service_name(target(record, failed, recording)?))
     };
-    let sources = recording.setup().into_iter().flat_map(|setup| &setup.traffic);
+    let sources = recording.setup.traffic.iter();
     sources
         .map(|source| source.service.clone())
         .chain(recording.facts.iter().filter_map(behind_proxy))

@@ -4,7 +4,6 @@ use sim_core::Recording;
 use sim_core::metrics::impact::ServiceImpact;
 use sim_core::metrics::conditions::Conditions;
 use sim_core::metrics::counterfactual::{Counterfactual, Omitted};
-use sim_core::record::events::{Events, Faults};
 use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::{DataEvent, DataState, Fact, ServiceId};
 
@@ -90,7 +89,7 @@ impl Harm {
 
 /// Some of the harms of a run, blamed by the rules.
 pub(super) fn by_rules(recording: &Recording, selection: Selection) -> Vec<Harm> {
-    let Some(setup) = recording.setup() else { return Vec::new() };
+    let setup = &*recording.setup;
     let has_lost_requests = |service: &&ServiceImpact| {
         let mut sources = setup.traffic.iter().zip(&recording.tallies);
         sources.any(|(source, tally)| source.service == service.name && tally.total().failed() > 0)

@@ -64,7 +64,7 @@ impl TaskLife<'_> {
             Flaw::Exit(_) => same_image || profile.exit.is_some() && profile.exit == other_profile.exit,
             Flaw::Hang(_) => same_image || profile.server.hangs_after == other_profile.server.hangs_after,
             Flaw::Errors(_) => {
-                let rate = |image| setup.extensions().error_rate_of(image);
+                let rate = |image| setup.error_rate_of(image);
                 rate(&container.image) == rate(&other.image)
             }
             Flaw::Unhealthy(_) => {
@@ -73,7 +73,7 @@ impl TaskLife<'_> {
                 (same_image || fails_alike) && container.health == other.health
             }
             Flaw::MemoryLimit(..) => {
-                let memory = |image| setup.extensions().memory_of(image);
+                let memory = |image| setup.memory_of(image);
                 let limits = |spec: &TaskSpec| spec.resources.as_ref().and_then(|resources| resources.limits);
                 (same_image || memory(&container.image) == memory(&other.image))
                     && limits(self.spec) == limits(other_spec)

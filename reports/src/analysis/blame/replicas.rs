@@ -1,8 +1,7 @@
 //! Why no replica of a service serves at some time, or none can be reached from a host.
 use sim_core::Recording;
 use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{Event, FaultKind, FactRecord, HostId, NodeState, ServiceId, Slot, SwarmPort, TaskId, TaskState};
-use sim_core::record::events::{Events, Faults};
+use sim_core::model::{Fact, Fault, FactRecord, HostId, NodeState, ServiceId, Slot, SwarmPort, TaskId, TaskState, InfrastructureEvent};
 use sim_core::record::restart_loops::replica;
 use sim_core::kernel::{SimDuration, SimTime};
 
@@ -28,7 +27,7 @@ pub(crate) struct Serving<'a> {
 
 impl<'a> Serving<'a> {
     pub(crate) fn of(recording: &'a Recording) -> Option<Self> {
-        Some(Serving { tasks: Tasks::of(recording, recording.setup()?) })
+        Some(Serving { tasks: Tasks::of(recording, &*recording.setup) })
     }
 
     /// True if a task serves at the end of the run.
@@ -137,7 +136,7 @@ impl<'a> Serving<'a> {
         // If a task still gets no node after a repair, something else may keep it waiting.
         let is_repair = |record: &FactRecord| {
             node_change(record, recording).is_some()
-                || recording.census.fault(record).is_some_and(FaultKind::is_repair)
+                || recording.record.fact.fault().is_some_and(Fault::is_repair)
         };
         let mut later_facts = recording.facts.iter().rev().take_while(|record| since < record.time);
         if lives().next_back()?.host.is_none() && later_facts.any(is_repair) {
@@ -251,7 +250,7 @@ impl<'a> Tasks<'a> {
 
     fn is_blocked_port(&self, blame: Blame) -> bool {
         let fault = blame.entry.and_then(|entry| self.recording.census.faults().get(entry));
-        fault.is_some_and(|fault| matches!(*fault.kind, FaultKind::Block { .. }))
+        fault.is_some_and(|fault| matches!(*fault.kind, Fault::Block { .. }))
     }
 
     /// The fault that has struck the host of a task which is yet to serve.
@@ -264,16 +263,16 @@ impl<'a> Tasks<'a> {
     pub(super) fn blocking_fault(&self, from: Option<HostId>, to: HostId, time: SimTime) -> Option<Absence> {
         let conditions = Conditions::at(time, &self.recording.census);
         let has_custom_data_port = || {
-            self.recording.further_events().any(|record| matches!(record.fact, Event::DataPathPort { .. }))
+            self.recording.details().any(|record| matches!(record.fact, Fact::Infrastructure(InfrastructureEvent::DataPathPort { .. })))
         };
-        let closes = |kind: &FaultKind| {
-            matches!(kind, FaultKind::Cut { .. })
-                || matches!(kind, FaultKind::Block { port: SwarmPort::Data, .. }) && !has_custom_data_port()
+        let closes = |kind: &Fault| {
+            matches!(kind, Fault::Cut { .. })
+                || matches!(kind, Fault::Block { port: SwarmPort::Data, .. }) && !has_custom_data_port()
         };
         let links = from.map(|from| conditions.between([from, to])).unwrap_or_default();
         let link = links.into_iter().find(|fault| closes(&fault.kind));
         // Containers can outlive their engine.
-        let host = conditions.of_host(to).filter(|fault| !matches!(*fault.kind, FaultKind::Kill { .. }));
+        let host = conditions.of_host(to).filter(|fault| !matches!(*fault.kind, Fault::Kill { .. }));
         link.into_iter()
             .chain(host)
             .min_by_key(|fault| fault.id)

@@ -2,8 +2,7 @@
 
 use sim_core::Recording;
 use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{FaultKind, Fact, FactId, FactRecord, Failure, FailureDetail, HostId, ObjectId, ProxyProblem, PublishMode, RequestsFailed, ServiceId, TrafficId};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, Fact, FactId, FactRecord, Failure, FailureDetail, HostId, ObjectId, ProxyProblem, PublishMode, RequestsFailed, ServiceId, TrafficId};
 use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::Origin;
 use sim_core::record::Existence;
@@ -87,7 +86,7 @@ fn slow_link(failed: &RequestsFailed, recording: &Recording) -> Option<FactId> {
     let faults = Conditions::at(failed.first_sent, &recording.census).between([entry, task_host]);
     faults
         .iter()
-        .rfind(|fault| matches!(*fault.kind, FaultKind::Loss { .. } | FaultKind::Slow { .. }))
+        .rfind(|fault| matches!(*fault.kind, Fault::Loss { .. } | Fault::Slow { .. }))
         .map(|fault| fault.id)
 }
 
@@ -136,7 +135,7 @@ impl<'a> RequestBlamer<'a, '_> {
             .entry
             .and_then(|entry| self.recording.census.faults().get(entry));
         if let Some((host, fault)) = failed.entry.zip(trigger).filter(|_| self.lacks_backend(loss))
-            && matches!(*fault.kind, FaultKind::Block { .. })
+            && matches!(*fault.kind, Fault::Block { .. })
         {
             self.gossip_faults.entry(host).or_default().insert(fault.id);
         }

@@ -2,8 +2,7 @@
 
 use sim_core::Recording;
 use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{Event, FaultKind, Absence, Availability, ContainerEvent, DataEvent, Fact, FactId, FactRecord, HostId, MissingNeed, NeedFact, NodeId, OomScope, ServiceId, Setup, TaskId, TaskSpec, TaskState};
-use sim_core::record::events::{Events, Faults};
+use sim_core::model::{Fact, Fault, Absence, Availability, ContainerEvent, DataEvent, FactId, FactRecord, HostId, MissingNeed, NeedFact, NodeId, OomScope, ServiceId, Setup, TaskId, TaskSpec, TaskState, InfrastructureEvent};
 use sim_core::record::restart_loops::{Replica, replica};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::image::ImageReference;
@@ -67,15 +66,15 @@ impl<'a> Tasks<'a> {
                 life.serves_from = Some(SimTime::ZERO);
             }
         }
-        let mut further = recording.further_events().peekable();
         for record in &recording.facts {
-            while let Some(event) = further.next_if(|event| event.id < record.id) {
-                tasks.apply_event(event.fact, event.cause, event.time);
-            }
-            let blame = tasks.apply_fact(record);
+            let blame = if record.fact.is_detail() {
+                tasks.apply_detail(&record.fact, record.cause, record.time);
+                Blame::default()
+            } else {
+                tasks.apply_fact(record)
+            };
             tasks.blames.push(blame);
         }
-        further.for_each(|event| tasks.apply_event(event.fact, event.cause, event.time));
         tasks
     }
 
@@ -185,10 +184,11 @@ impl<'a> Tasks<'a> {
     }
 
     /// Notes what is about to end a task, or which service it misses.
-    fn apply_event(&mut self, event: Event<'a>, cause: FactId, time: SimTime) {
-        let (task, exit_cause) = match event {
-            Event::NoSpace { task, .. } => (task, Blame::on(cause)),
-            Event::OutOfMemory(kill) if let Some(life) = self.lives.get(&kill.task) => {
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other details end no task")]
+    fn apply_detail(&mut self, detail: &'a Fact, cause: FactId, time: SimTime) {
+        let (task, exit_cause) = match detail {
+            Fact::Infrastructure(InfrastructureEvent::NoSpace { task, .. }) => (*task, Blame::on(cause)),
+            Fact::OutOfMemory(kill) if let Some(life) = self.lives.get(&kill.task) => {
                 match kill.scope == OomScope::Host {
                     true => (kill.task, Blame { entry: None, flaw: Some(Flaw::HostMemory(kill.host)) }),
                     false => (
@@ -198,26 +198,14 @@ impl<'a> Tasks<'a> {
                 }
             }
             // What has started it beside another one is to blame if it ends because of that.
-            Event::Data(data)
+            Fact::Data(data)
                 if let (DataEvent::SecondWriter { .. }, Some(life)) =
                     (&data.event, self.lives.get(&data.task)) =>
             {
                 (data.task, life.created.1)
             }
-            Event::Need(need) => return self.apply_need(need, time),
-            Event::Core(_)
-            | Event::Fault(_)
-            | Event::Note(_)
-            | Event::DiskNotFull { .. }
-            | Event::LogTorn { .. }
-            | Event::LogRepaired { .. }
-            | Event::TokenExpired { .. }
-            | Event::DataPathPort { .. }
-            | Event::Proxy(_)
-            | Event::OutOfMemory(_)
-            | Event::MemoryInUse(_)
-            | Event::Standalone(_)
-            | Event::Data(_) => return,
+            Fact::Need(need) => return self.apply_need(need, time),
+            _ => return,
         };
         self.lives.entry(task).and_modify(|life| life.pending_exit_cause = Some(exit_cause));
     }
@@ -400,7 +388,7 @@ impl<'a> Tasks<'a> {
         let registry = ImageReference::parse(&life.spec.container.image)?.registry();
         let mut earlier = self.recording.census.faults().before(event).iter();
         let last = earlier
-            .rfind(|fault| matches!(&*fault.kind, FaultKind::Registry { name, .. } if name == registry))?;
+            .rfind(|fault| matches!(&*fault.kind, Fault::Registry { name, .. } if name == registry))?;
         (!has_image && !last.kind.is_repair()).then_some(last.id)
     }
 

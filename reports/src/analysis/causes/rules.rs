@@ -4,12 +4,11 @@
 //! wants to know what made it fail, not who started it.
 use sim_core::Recording;
 use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{FaultKind, Availability, ContainerEvent, Fact, FactId, FactRecord, NodeState, RaftRole, SessionEvent, Subject, TaskId, TaskState, UpdateState};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, Availability, ContainerEvent, Fact, FactId, FactRecord, NodeState, RaftRole, SessionEvent, Subject, TaskId, TaskState, UpdateState};
 use sim_core::record::restart_loops::own_end;
 
 use super::replacements::Replacements;
-use super::{is_fault_cause, is_heartbeat_timeout};
+use super::is_heartbeat_timeout;
 use crate::analysis::updates::origin_of;
 
 /// The fault that explains what managers and agents do, if the chain leads to another one that has only set the time.
@@ -63,7 +62,7 @@ pub(super) fn skipped_end(
 /// That is so if a task has since failed by itself, if the fact is a recovery from the cause, or if the cause has only
 /// decided when the fact happened.
 pub(super) fn is_incidental(record: &FactRecord, explanation: FactId, recording: &Recording) -> bool {
-    let named_fault = || recording.fact(explanation).and_then(|cause| recording.census.fault(cause));
+    let named_fault = || recording.fact(explanation).and_then(|cause| recording.cause.fact.fault());
     if matches!(record.fact, Fact::NodeStatus { to: NodeState::Ready, .. }) {
         // After a fault, the next leader or the node itself brings it back.
         return named_fault().is_some_and(|fault| !fault.is_repair());
@@ -87,7 +86,7 @@ pub(super) fn is_incidental(record: &FactRecord, explanation: FactId, recording:
         record.fact,
         Fact::ServiceUpdateStatus { to: Some(UpdateState::Paused | UpdateState::RollbackPaused), .. }
     ) {
-        return named_fault().is_some_and(FaultKind::is_repair);
+        return named_fault().is_some_and(Fault::is_repair);
     }
     if let Fact::TaskState { task, to: TaskState::Shutdown, .. } = record.fact {
         return is_incidental_to_shutdown(task, explanation, recording);
@@ -96,7 +95,7 @@ pub(super) fn is_incidental(record: &FactRecord, explanation: FactId, recording:
         && recording.census.task(task).is_some_and(|task| !task.has_run)
     {
         // The error of a task that could not start is its reason, unless a fault is behind it.
-        return recording.fact(explanation).is_none_or(|cause| !is_fault_cause(&cause.fact));
+        return recording.fact(explanation).is_none_or(|cause| !cause.fact.fault().is_some());
     }
     has_ended_by_itself(record, explanation, recording)
 }
@@ -135,10 +134,10 @@ fn is_incidental_to_shutdown(task: TaskId, explanation: FactId, recording: &Reco
     let Some(cause) = recording.fact(explanation) else { return false };
     let objects = &recording.census;
     let host = || Some(objects.node(objects.task(task)?.node?)?.host);
-    let is_elsewhere = |fault: &FaultKind| {
+    let is_elsewhere = |fault: &Fault| {
         !fault.hosts().is_empty() && host().is_some_and(|host| !fault.hosts().contains(&host))
     };
-    matches!(cause.fact, Fact::Leadership { .. }) || objects.fault(cause).is_some_and(is_elsewhere)
+    matches!(cause.fact, Fact::Leadership { .. }) || cause.fact.fault().is_some_and(is_elsewhere)
 }
 
 /// True if `record` is the end of a program that `explanation` has merely started, or requests that failed at such an end.

@@ -4,8 +4,7 @@ use std::mem::{Discriminant, discriminant};
 
 use sim_core::Recording;
 use sim_core::model::obstacle::ObstacleKind;
-use sim_core::model::{FaultKind, Fact, FactId, TrafficId};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, Fact, FactId, TrafficId};
 use sim_core::kernel::{SortIndirect, SimDuration};
 use sim_core::model::command::{DockerCommand, ServiceCommand};
 
@@ -41,7 +40,7 @@ pub(crate) struct Total<'a> {
 enum Recurring<'a> {
     Overload,
     Flaw(Flaw),
-    Faults(Vec<&'a FaultKind>),
+    Faults(Vec<&'a Fault>),
     ServiceCommand(Discriminant<ServiceCommand>, &'a [String]),
     Command(&'a str),
     Traffic(TrafficId),

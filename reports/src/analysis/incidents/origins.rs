@@ -4,10 +4,9 @@ use sim_core::model::obstacle::{Obstacle, PlacementFilter};
 use sim_core::metrics::obstacles::{ObstacleTime, TaskFailure};
 use sim_core::model::program::check::CheckVerdict;
 use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{FaultKind, Absence, Availability, DataCopy, DataEvent, Fact, HostId, NodeId, NodeState, RegistryState, Resources, Storage, SwarmPort, TaskId, TaskState, UpdateOrder};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, Absence, Availability, DataCopy, DataEvent, Fact, HostId, NodeId, NodeState, RegistryState, Resources, Storage, SwarmPort, TaskId, TaskState, UpdateOrder, DockerCommand};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
-use sim_core::model::command::{ExtendedCommand, STACK_LABEL};
+use sim_core::model::command::STACK_LABEL;
 use sim_core::model::image::ImageReference;
 use sim_core::model::setup::image_name;
 use sim_core::model::spec::HealthConfig;
@@ -85,9 +84,9 @@ fn no_path(task: TaskId, lacks_name: bool, recording: &Recording) -> Option<Reas
     let objects = &recording.census;
     let host = objects.node(objects.task(task)?.node?)?.host;
     let port = if lacks_name { SwarmPort::Gossip } else { SwarmPort::Data };
-    let stops_it = |kind: &FaultKind| {
-        matches!(kind, FaultKind::Block { port: closed, .. } if *closed == port)
-            || matches!(kind, FaultKind::Cut { .. })
+    let stops_it = |kind: &Fault| {
+        matches!(kind, Fault::Block { port: closed, .. } if *closed == port)
+            || matches!(kind, Fault::Cut { .. })
     };
     let faults = Conditions::at(recording.ended, objects).around(host);
     let fault = faults.into_iter().find(|fault| stops_it(&fault.kind)).map(|fault| fault.id);
@@ -188,7 +187,7 @@ pub(super) fn of_failure(failure: &TaskFailure, run: &Run<'_>) -> Option<Reason>
     let failed = store.task(failure.task)?;
     if let Obstacle::Exits { .. } = failure.obstacle {
         let (problem, flag) =
-            sim_core::proxy::rejection(run.view.setup().extensions(), &failed.spec.container)?;
+            sim_core::proxy::rejection(run.view.setup(), &failed.spec.container)?;
         return Some(Reason::ProxyRejectsFlag {
             service: objects.service_name(failed.service?),
             problem,
@@ -235,7 +234,7 @@ fn registry_back(task: TaskId, recording: &Recording) -> Option<SimTime> {
     let registry = ImageReference::parse(&spec.task.container.image)?.registry();
     let (mut was_away, mut back) = (false, None);
     for fault in recording.census.faults().all() {
-        if let FaultKind::Registry { name, state } = &*fault.kind
+        if let Fault::Registry { name, state } = &*fault.kind
             && name == registry
         {
             let is_away = matches!(state, RegistryState::Away | RegistryState::Closed);
@@ -253,8 +252,7 @@ fn only_built(image: &str, run: &Run<'_>) -> Option<Reason> {
     let mut hosts = SortedSet::new();
     for record in &run.recording.facts {
         let Fact::Command { command, host, .. } = record.fact else { continue };
-        let Some(ExtendedCommand::Local(local)) =
-            run.view.setup().extensions().commands.get(&command).map(|extended| &**extended)
+        let Some(DockerCommand::Local(local)) = run.recording.census.names().command(command)
         else {
             continue;
         };
@@ -341,7 +339,7 @@ fn image_volume(task: TaskId, copy: &DataCopy, time: SimTime, run: &Run<'_>) -> 
     };
     let targets: Vec<String> =
         container.mounts.iter().map(|mount| mount.target.trim_end_matches('/').to_owned()).collect();
-    let mut volumes = run.view.setup().extensions().data_of(&container.image)?.volumes.iter();
+    let mut volumes = run.view.setup().data_of(&container.image)?.volumes.iter();
     let path = volumes.find(|path| targets.iter().all(|target| target != path.trim_end_matches('/')))?;
     Some(Reason::ImageVolume { path: path.to_string(), targets })
 }

@@ -23,7 +23,7 @@ impl Losses<'_> {
         key: &LossKey,
         loss: &LostRequests,
     ) -> Option<(Ipv4Addr, &str, Subnet)> {
-        let clients = self.run.view.setup().extensions().clients.get(&key.failing_source(self.run).name)?;
+        let clients = self.run.view.setup().client_networks.get(&key.failing_source(self.run).name)?;
         let address = clients.address.filter(|_| key.detail == Some(FailureDetail::ClientInOverlay))?;
         // Networks that exist at the same time do not overlap, so it is the latest one.
         let networks = self.run.recording.allocated_networks().iter();

@@ -3,18 +3,14 @@ use std::borrow::Cow;
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::model::{AppliedFault, FaultKind, ContainerEvent, Fact, ObjectId, TaskState, TrafficId};
-use sim_core::record::events::Faults;
+use sim_core::model::{AppliedFault, Fault, ContainerEvent, Fact, ObjectId, TaskState, TrafficId};
 use sim_core::metrics::counterfactual::StepLatencies;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::{Load, Origin};
 
 use super::{Remedy, is_call};
 use crate::Run;
-use crate::analysis::blame::{
-    AffectedRequests, Blames, BySecond, Measure, count_slower, late_requests, second_of, slow_answers,
-    step_latencies,
-};
+use crate::analysis::blame::{AffectedRequests, Blames, BySecond, Measure, count_slower, late_requests, second_of, slow_answers, step_latencies};
 use crate::analysis::causes::ends_container;
 use crate::analysis::fix::FixStep;
 use crate::analysis::impact::Impact;
@@ -73,7 +69,7 @@ pub(crate) enum Drawback {
 }
 
 pub(super) fn closes_port(fault: &AppliedFault) -> bool {
-    matches!(*fault.kind, FaultKind::Block { .. } | FaultKind::BlockPackets(_))
+    matches!(*fault.kind, Fault::Block { .. } | Fault::BlockPackets(_))
 }
 
 /// All requests of a run, if their number depends on the answers.
@@ -108,8 +104,8 @@ fn struck_services(recording: &Recording) -> SortedSet<(SimTime, String)> {
                 let service = objects.task(task).and_then(|task| task.service).filter(|_| is_victim);
                 struck.extend(service.map(|service| (record.time, objects.service_name(service))));
             }
-        } else if let Some(fault) = objects.fault(record) {
-            if matches!(fault, FaultKind::KillTask { .. }) {
+        } else if let Some(fault) = record.fact.fault() {
+            if matches!(fault, Fault::KillTask { .. }) {
                 killed_at = Some(record.time);
             }
             let tasks = containers.iter().filter(|(_, host)| fault.hosts().contains(*host));

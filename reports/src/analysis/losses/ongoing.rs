@@ -1,7 +1,6 @@
 //! What becomes of the requests of a subject at the end of a run.
 
-use sim_core::model::{Event, Fact, FactRecord, Failure, FailureDetail, HostId, ObjectId, ProxyFact, PublishMode, RequestsFailed, ServiceId, ServiceSpec, Subject, TrafficId};
-use sim_core::record::events::{Events, Faults};
+use sim_core::model::{Fact, FactRecord, Failure, FailureDetail, HostId, ObjectId, ProxyFact, PublishMode, RequestsFailed, ServiceId, ServiceSpec, Subject, TrafficId};
 use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedSet};
 use sim_core::traffic::{Counts, Tally};
 
@@ -187,7 +186,7 @@ fn would_still_fail(failed: &RequestsFailed, run: &Run<'_>) -> bool {
     let mut later = recording.facts.iter().rev().take_while(|record| failed.last_sent < record.time);
     let is_change = |record: &FactRecord| {
         matches!(record.fact, Fact::Container { .. } | Fact::Backends { .. } | Fact::ServiceUpdated { .. })
-            || recording.census.fault(record).is_some()
+            || recording.record.fact.fault().is_some()
     };
     // Time alone heals the others.
     let lasts = failed.detail() == Some(FailureDetail::NoRoute)
@@ -203,8 +202,8 @@ fn would_still_fail(failed: &RequestsFailed, run: &Run<'_>) -> bool {
     lasts
         && recording.tallies[failed.traffic.index()].between(since, recording.ended).sent == 0
         && !later.any(is_change)
-        && recording.further_events().all(|event| {
-            event.time <= failed.last_sent || !matches!(event.fact, Event::Proxy(ProxyFact::Lists { .. }))
+        && recording.details().all(|event| {
+            event.time <= failed.last_sent || !matches!(event.fact, Fact::Proxy(ProxyFact::Lists { .. }))
         })
 }
 

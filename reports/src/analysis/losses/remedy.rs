@@ -2,7 +2,6 @@
 
 use sim_core::Recording;
 use sim_core::model::{AppliedFault, Failure, FailureCause, ObjectId, PublishMode, TrafficId};
-use sim_core::record::events::Faults;
 use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
 
 use super::counts::{Drawback, LossCounts, Saving, closes_port};

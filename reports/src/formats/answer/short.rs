@@ -82,7 +82,7 @@ fn requested(answer: &RunAnswer<'_>, style: ReportStyle) -> Text {
     for command in answer.readings() {
         reading(&command, answer, locale, &mut text);
     }
-    text.append(controllers_text(&VerdictNotes::of(run.recording).controllers, CONTROLLER_LINES_MAX, locale));
+    text.append(controllers_text(&run.notes.controllers, CONTROLLER_LINES_MAX, locale));
     if let Some(placement) = &run.placement {
         text.section(&say!(locale, "report-placement", task = placement.task));
         text.append(placement_text(placement, run, style));
@@ -240,7 +240,7 @@ fn untested(words: &AnswerWords<'_>, room: Room) -> Option<Section> {
         entry.kind == UntestedKind::Command && places.any(|place| place.line as usize == entry.line)
     };
     let (commands, others): (Vec<_>, Vec<_>) =
-        VerdictNotes::of(answer.run.recording).untested.iter().cloned().partition(is_shown);
+        answer.run.notes.untested.iter().cloned().partition(is_shown);
     let mut parts = untested_parts(&others, room.notes, locale);
     if !commands.is_empty() {
         let lines = locale.enumerate(commands.iter().map(|entry| entry.line.to_string()));

@@ -1,6 +1,6 @@
 //! Which places cannot reach each other.
 
-use sim_core::model::{FaultKind, HostId, Place};
+use sim_core::model::{Fault, HostId, Place};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::metrics::Names;
 use sim_core::model::setup::Setup;
@@ -14,11 +14,11 @@ pub(super) struct Cuts(SortedSet<(Place, Place)>);
 
 impl Cuts {
     /// Applies a fault. Returns true if it changes which links are cut.
-    pub(super) fn apply(&mut self, fault: &FaultKind, setup: &Setup) -> bool {
-        if let FaultKind::Cut { from, to, .. } = *fault {
+    pub(super) fn apply(&mut self, fault: &Fault, setup: &Setup) -> bool {
+        if let Fault::Cut { from, to, .. } = *fault {
             return self.0.insert((from, to));
         }
-        let FaultKind::Heal { from, to, .. } = *fault else { return false };
+        let Fault::Heal { from, to, .. } = *fault else { return false };
         let before = self.0.len();
         self.0.retain(|(near, far)| {
             let heals = |from, to| lies_in(*near, from, setup) && lies_in(*far, to, setup);

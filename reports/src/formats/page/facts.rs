@@ -2,7 +2,6 @@
 use rustc_hash::FxHashMap;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
-use sim_core::record::events::Faults;
 use sim_core::kernel::SimDuration;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, FactRecord, ObjectId, Subject};
@@ -44,7 +43,7 @@ fn symbol(record: &FactRecord, objects: &ObjectIndex) -> &'static str {
     if let Fact::Command { .. } = record.fact {
         return "command";
     }
-    let Some(fault) = objects.fault(record) else { return "" };
+    let Some(fault) = record.fact.fault() else { return "" };
     if fault.is_repair() { "repair" } else { "fault" }
 }
 
@@ -68,13 +67,13 @@ impl FactTable {
         for (record, line) in recording.facts.iter().zip(line_of) {
             let cause = recording.place(record.cause).and_then(|index| numbers.get(index));
             let cause = cause.copied().unwrap_or_default();
-            if let Fact::Backends { .. } = record.fact {
+            if matches!(record.fact, Fact::Backends { .. }) || record.fact.is_detail() {
                 numbers.push(cause);
                 continue;
             }
             let number = facts.count();
             numbers.push(number);
-            if let Some(fault) = objects.fault(record) {
+            if let Some(fault) = record.fact.fault() {
                 let hosts: Vec<usize> = fault.hosts().iter().map(|host| host.index()).collect();
                 faults.push(json!([number, hosts]));
             }

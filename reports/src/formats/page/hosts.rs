@@ -1,8 +1,7 @@
 //! What a host is at a moment, and what the managers think of it.
 
 use sim_core::client::pretty;
-use sim_core::model::{FaultKind, Availability, Fact, FactRecord, HostId, ManagerEvent, NodeId, NodeState, RaftRole};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, Availability, Fact, FactRecord, HostId, ManagerEvent, NodeId, NodeState, RaftRole};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::setup::Start;
@@ -106,7 +105,7 @@ impl<'a> Hosts<'a> {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no host")]
     pub(super) fn apply(&mut self, record: &FactRecord) {
         match record.fact {
-            _ if let Some(fault) = self.objects.fault(record) => {
+            _ if let Some(fault) = self.record.fact.fault() => {
                 fault.hosts().iter().for_each(|host| self.touch(*host).apply_fault(fault));
             }
             Fact::RaftRole { host, role, term, .. } => self.touch(host).raft = Some((role, term)),
@@ -150,14 +149,14 @@ impl<'a> Hosts<'a> {
 impl HostTrack {
     /// Applies a fault that strikes the host.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other faults leave the engine as it is")]
-    fn apply_fault(&mut self, fault: &FaultKind) {
+    fn apply_fault(&mut self, fault: &Fault) {
         let has_power = self.engine != Engine::NoPower;
         match fault {
-            FaultKind::Crash { .. } | FaultKind::LoseDisk { .. } => self.engine = Engine::NoPower,
-            FaultKind::Kill { .. } | FaultKind::Stop { .. } if has_power => self.engine = Engine::Down,
-            FaultKind::Freeze { .. } if self.engine == Engine::Runs => self.engine = Engine::Frozen,
-            FaultKind::Thaw { .. } if self.engine == Engine::Frozen => self.engine = Engine::Runs,
-            FaultKind::Restart { .. } => self.engine = Engine::Runs,
+            Fault::Crash { .. } | Fault::LoseDisk { .. } => self.engine = Engine::NoPower,
+            Fault::Kill { .. } | Fault::Stop { .. } if has_power => self.engine = Engine::Down,
+            Fault::Freeze { .. } if self.engine == Engine::Runs => self.engine = Engine::Frozen,
+            Fault::Thaw { .. } if self.engine == Engine::Frozen => self.engine = Engine::Runs,
+            Fault::Restart { .. } => self.engine = Engine::Runs,
             _ => return,
         }
         if self.engine != Engine::Runs {

@@ -201,7 +201,7 @@ fn routes(capture: &Capture, indices: &Indices) -> (Vec<Value>, u64) {
 fn sources(run: &Run<'_>) -> Vec<Value> {
     let setup = run.view.setup();
     let sources = setup.traffic.iter().map(|plan| {
-        let url = setup.extensions().urls.get(&plan.name).map(|url| format!("{}{}", url.host, url.path));
+        let url = setup.urls.get(&plan.name).map(|url| format!("{}{}", url.host, url.path));
         json!({
             "port": plan.port,
             "protocol": plan.protocol.name().to_lowercase(),
@@ -229,7 +229,7 @@ fn needs(run: &Run<'_>, indices: &Indices) -> Vec<Value> {
     }
     let mut found = SortedSet::new();
     for (service, spec) in &specs {
-        let needs = run.view.setup().extensions().needs_of(&spec.task.container.image);
+        let needs = run.view.setup().needs_of(&spec.task.container.image);
         for need in needs.start.iter().map(|start| &start.need).chain(&needs.health) {
             let name = need.name.strip_prefix("tasks.").unwrap_or(&need.name);
             let target =

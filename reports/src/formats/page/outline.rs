@@ -1,8 +1,7 @@
 //! What the page needs to arrange hosts, services and tasks: who has which role, and what exists when.
 
 use serde_json::{Value, json};
-use sim_core::model::{FaultKind, CommandId, DockerCommand, Fact, FactRecord, HostId, NodeId, NodeRole, ServiceId, ServiceMode, SessionEvent, TaskState};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, CommandId, DockerCommand, Fact, FactRecord, HostId, NodeId, NodeRole, ServiceId, ServiceMode, SessionEvent, TaskState};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::command::SwarmCommand;
 use sim_core::model::setup::{Start, Stimulus, SwarmPart};
@@ -96,7 +95,7 @@ impl<'a> Roles<'a> {
                 self.leaving.insert(*command, *host);
                 return;
             }
-            _ if let Some(FaultKind::LoseDisk { hosts }) = self.run.recording.census.fault(record) => {
+            _ if let Some(Fault::LoseDisk { hosts }) = self.run.recording.record.fact.fault() => {
                 hosts.iter().for_each(|host| self.set(*host, record.time, SwarmPart::None));
                 return;
             }

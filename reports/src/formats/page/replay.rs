@@ -3,8 +3,7 @@ mod output;
 
 use std::ops::Bound;
 
-use sim_core::model::{FaultKind, Fact, FactRecord, HostId, NodeId, ObjectId, Place, ServiceId, ServiceMode, ServiceSpec, Subject, TaskId, TaskState, UpdateState, constraint};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, Fact, FactRecord, HostId, NodeId, ObjectId, Place, ServiceId, ServiceMode, ServiceSpec, Subject, TaskId, TaskState, UpdateState, constraint};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::keys;
 use sim_core::model::setup::{Start, SwarmPart};
@@ -167,8 +166,8 @@ impl<'a> Replay<'a> {
         let is_elsewhere = run.recording.recorded_after_log_fork();
         let mut now = SimTime::ZERO;
         let edges = edges_of_loops(run);
-        // Every node has facts about its load balancer, and they change nothing here.
-        for record in facts.iter().filter(|record| !matches!(record.fact, Fact::Backends { .. })) {
+        // Every node has facts about its load balancer, and they change nothing here. Neither do details.
+        for record in facts.iter().filter(|record| !matches!(record.fact, Fact::Backends { .. }) && !record.fact.is_detail()) {
             if record.time > now {
                 replay.instant_over(now);
                 let between = edges.range((Bound::Excluded(now), Bound::Excluded(record.time)));
@@ -219,7 +218,7 @@ impl<'a> Replay<'a> {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change nothing that is shown")]
     fn apply(&mut self, record: &FactRecord) {
         match &record.fact {
-            _ if let Some(fault) = self.run.recording.census.fault(record) => self.apply_fault(record, fault),
+            _ if let Some(fault) = self.run.recording.record.fact.fault() => self.apply_fault(record, fault),
             Fact::Leadership { .. } => self.has_swarm = true,
             Fact::ServiceCreated { service } => self.apply_spec(*service, record.time),
             Fact::ServiceUpdated { service } => {
@@ -264,7 +263,7 @@ impl<'a> Replay<'a> {
     }
 
     /// Updates which zones and hosts are cut off, if a fault changes that.
-    fn apply_fault(&mut self, record: &FactRecord, fault: &FaultKind) {
+    fn apply_fault(&mut self, record: &FactRecord, fault: &Fault) {
         let setup = self.run.view.setup();
         if !self.cuts.apply(fault, setup) {
             return;

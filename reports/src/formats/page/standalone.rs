@@ -2,8 +2,7 @@
 
 use serde_json::{Value, json};
 use sim_core::Recording;
-use sim_core::model::{Event, ObjectId, StandaloneEvent};
-use sim_core::record::events::Events;
+use sim_core::model::{Fact, ObjectId, StandaloneEvent};
 use sim_core::kernel::SortedMap;
 
 use super::micros;
@@ -12,8 +11,8 @@ use super::micros;
 pub(super) fn processes(recording: &Recording) -> Vec<Value> {
     let mut all = Vec::<Value>::new();
     let mut running = SortedMap::<_, usize>::new();
-    for record in recording.further_events() {
-        let Event::Standalone(fact) = record.fact else { continue };
+    for record in recording.details() {
+        let Fact::Standalone(fact) = &record.fact else { continue };
         if let Some(place) = running.remove(&fact.number) {
             all[place][3] = micros(record.time).into();
         }

@@ -2,7 +2,6 @@
 use std::sync::Arc;
 
 use serde_json::{Value, json};
-use sim_core::record::events::Faults;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::setup::{Exchange, Printed, ShellSession};
 use sim_core::model::{Fact, FactId, ObjectId};
@@ -26,7 +25,7 @@ pub(super) struct Terminal {
 
 impl Terminal {
     pub(super) fn json(&self, run: &Run<'_>, indices: &Indices, locale: Locale) -> Json {
-        let session = self.session.as_ref().or(run.view.setup().extensions().shell.as_ref());
+        let session = self.session.as_ref().or(run.view.setup().shell.as_ref());
         let exchanges = session.map_or(&[][..], |session| &session.exchanges);
         let exchange = |exchange: &Exchange| {
             let mut line = object! {
@@ -70,7 +69,7 @@ fn last_consequence(run: &Run<'_>, line: &Exchange) -> SimTime {
     let mut last = line.ended;
     for record in later.take_while(|record| record.time <= line.ended + CONSEQUENCES_MAX) {
         let is_action_of_line = record.time <= line.ended
-            && (matches!(record.fact, Fact::Command { .. }) || run.recording.census.fault(record).is_some());
+            && (matches!(record.fact, Fact::Command { .. }) || run.recording.record.fact.fault().is_some());
         if is_action_of_line || caused.contains(&record.cause) {
             caused.insert(record.id);
             last = last.max(record.time);

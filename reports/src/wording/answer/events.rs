@@ -1,5 +1,4 @@
 //! The events of the short form, and the sentences about the run as a whole.
-use sim_core::record::events::Faults;
 use sim_core::kernel::SortedMap;
 use sim_core::model::NodeId;
 

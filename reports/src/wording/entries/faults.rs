@@ -1,7 +1,6 @@
 //! A group of faults as a clause.
 use sim_core::Recording;
-use sim_core::model::{FaultKind, ContainerAction, HostId, Packets, Place, RegistryState};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, ContainerAction, HostId, Packets, Place, RegistryState};
 use sim_core::kernel::SortedSet;
 
 use crate::analysis::fault_groups::{FaultGroup, Healed, without_target};
@@ -22,50 +21,50 @@ pub(super) fn clause(group: &FaultGroup, recording: &Recording, locale: Locale) 
         if let Packets::DataPathPort(number) = packets { port(number) } else { say!(locale, "entry-esp") }
     };
     match fault {
-        FaultKind::Crash { .. } => of_targets("entry-crash"),
-        FaultKind::LoseDisk { .. } => of_targets("entry-lose-disk"),
-        FaultKind::Kill { .. } => of_targets("entry-kill"),
-        FaultKind::Stop { .. } => of_targets("entry-stop"),
-        FaultKind::Restart { .. } => of_targets("entry-restart"),
-        FaultKind::Readdress { address, .. } => {
+        Fault::Crash { .. } => of_targets("entry-crash"),
+        Fault::LoseDisk { .. } => of_targets("entry-lose-disk"),
+        Fault::Kill { .. } => of_targets("entry-kill"),
+        Fault::Stop { .. } => of_targets("entry-stop"),
+        Fault::Restart { .. } => of_targets("entry-restart"),
+        Fault::Readdress { address, .. } => {
             say!(locale, "entry-readdress", host = targets.text, address = address.to_string())
         }
-        FaultKind::Freeze { .. } => of_targets("entry-freeze"),
-        FaultKind::Thaw { .. } => of_targets("entry-thaw"),
-        FaultKind::SlowDisk { .. } if fault.is_repair() => of_targets("entry-fast-disk"),
-        FaultKind::SlowDisk { .. } => of_targets("entry-slow-disk"),
-        FaultKind::DiskFull { .. } => of_targets("entry-disk-full"),
-        FaultKind::FreeDisk { .. } => of_targets("entry-free-disk"),
-        FaultKind::Cut { .. } => match links.filter(|links| !links.one_way) {
+        Fault::Freeze { .. } => of_targets("entry-freeze"),
+        Fault::Thaw { .. } => of_targets("entry-thaw"),
+        Fault::SlowDisk { .. } if fault.is_repair() => of_targets("entry-fast-disk"),
+        Fault::SlowDisk { .. } => of_targets("entry-slow-disk"),
+        Fault::DiskFull { .. } => of_targets("entry-disk-full"),
+        Fault::FreeDisk { .. } => of_targets("entry-free-disk"),
+        Fault::Cut { .. } => match links.filter(|links| !links.one_way) {
             Some(links) => {
                 let (near, far) = sides(&links, locale);
                 say!(locale, "entry-cut-off", near, far, count = links.near.len())
             }
             None => say!(locale, "entry-cut", place),
         },
-        FaultKind::Heal { .. } => match group.healed(recording) {
+        Fault::Heal { .. } => match group.healed(recording) {
             Some(Healed::Block(closed)) => say!(locale, "entry-unblock", what = port(closed.number()), place),
             Some(Healed::OneOfSeveral(_)) => say!(locale, "entry-heal-one", place),
             Some(Healed::Cut | Healed::Other) | None => say!(locale, "entry-heal", place),
         },
-        FaultKind::Slow { by, .. } => say!(locale, "entry-slow", by = locale.latency(*by), place),
-        FaultKind::Loss { rate, .. } => say!(locale, "entry-loss", rate = rate.to_string(), place),
-        FaultKind::GossipLoss { rate, .. } => {
+        Fault::Slow { by, .. } => say!(locale, "entry-slow", by = locale.latency(*by), place),
+        Fault::Loss { rate, .. } => say!(locale, "entry-loss", rate = rate.to_string(), place),
+        Fault::GossipLoss { rate, .. } => {
             say!(locale, "entry-gossip-loss", rate = rate.to_string(), place)
         }
-        FaultKind::Block { port: closed, .. } => {
+        Fault::Block { port: closed, .. } => {
             say!(locale, "entry-block", what = port(closed.number()), place)
         }
-        FaultKind::BlockPackets(rule) => say!(locale, "entry-block", what = packets(rule.packets), place),
-        FaultKind::UnblockPackets(rule) => say!(locale, "entry-unblock", what = packets(rule.packets), place),
-        FaultKind::KillTask { .. } => of_targets("entry-kill-task"),
-        FaultKind::ByHand { action: ContainerAction::Stop(_), .. } => of_targets("entry-stop-task"),
-        FaultKind::ByHand { action: ContainerAction::Restart(_), .. } => of_targets("entry-restart-task"),
-        FaultKind::ByHand { action: ContainerAction::Signal(signal), .. } => {
+        Fault::BlockPackets(rule) => say!(locale, "entry-block", what = packets(rule.packets), place),
+        Fault::UnblockPackets(rule) => say!(locale, "entry-unblock", what = packets(rule.packets), place),
+        Fault::KillTask { .. } => of_targets("entry-kill-task"),
+        Fault::ByHand { action: ContainerAction::Stop(_), .. } => of_targets("entry-stop-task"),
+        Fault::ByHand { action: ContainerAction::Restart(_), .. } => of_targets("entry-restart-task"),
+        Fault::ByHand { action: ContainerAction::Signal(signal), .. } => {
             say!(locale, "entry-signal-task", names = targets.text, signal = signal.name())
         }
-        FaultKind::Push { image } => say!(locale, "entry-push", image),
-        FaultKind::Registry { name, state } => match state {
+        Fault::Push { image } => say!(locale, "entry-push", image),
+        Fault::Registry { name, state } => match state {
             RegistryState::Well => say!(locale, "entry-registry-well", name),
             RegistryState::Slow(_) => say!(locale, "entry-registry-slow", name),
             RegistryState::Away => say!(locale, "entry-registry-away", name),
@@ -97,7 +96,7 @@ fn sides(links: &Links, locale: Locale) -> (String, String) {
 }
 
 /// True if the same fault hits all links between three or more hosts at the time of a group. No single group has all those.
-fn affects_all_links(fault: &FaultKind, group: &FaultGroup, recording: &Recording) -> bool {
+fn affects_all_links(fault: &Fault, group: &FaultGroup, recording: &Recording) -> bool {
     let all = recording.census.faults().all();
     let from_then_on = &all[all.partition_point(|other| other.time < group.time)..];
     let simultaneous = from_then_on.iter().take_while(|other| other.time == group.time);

@@ -1,5 +1,5 @@
 //! The names of faults in the language of a report. Traces have the English ones of [`Names`].
-use sim_core::model::{FaultKind, ContainerAction, NoEffect, Packets, RegistryState, SwarmPort};
+use sim_core::model::{Fault, ContainerAction, NoEffect, Packets, RegistryState, SwarmPort};
 use sim_core::metrics::Names;
 
 use crate::say;
@@ -16,59 +16,59 @@ pub(super) struct Target<'a> {
 }
 
 /// A fault as a noun.
-pub(super) fn noun(fault: &FaultKind, target: &Target<'_>, names: &Names, locale: Locale) -> String {
+pub(super) fn noun(fault: &Fault, target: &Target<'_>, names: &Names, locale: Locale) -> String {
     let Target { words: target, count, firewall: place } = *target;
     match fault {
-        FaultKind::Crash { .. } => say!(locale, "fault-crash", target),
-        FaultKind::LoseDisk { .. } => say!(locale, "fault-lose-disk", target),
-        FaultKind::Kill { containers_survive: false, .. } => say!(locale, "fault-kill", target),
-        FaultKind::Kill { containers_survive: true, .. } => {
+        Fault::Crash { .. } => say!(locale, "fault-crash", target),
+        Fault::LoseDisk { .. } => say!(locale, "fault-lose-disk", target),
+        Fault::Kill { containers_survive: false, .. } => say!(locale, "fault-kill", target),
+        Fault::Kill { containers_survive: true, .. } => {
             say!(locale, "fault-kill-survived", target)
         }
-        FaultKind::Stop { .. } => say!(locale, "fault-stop", target),
-        FaultKind::Restart { .. } => say!(locale, "fault-restart", target),
-        FaultKind::Readdress { host, address } => {
+        Fault::Stop { .. } => say!(locale, "fault-stop", target),
+        Fault::Restart { .. } => say!(locale, "fault-restart", target),
+        Fault::Readdress { host, address } => {
             say!(locale, "fault-readdress", address = address.to_string(), host = names.host(*host))
         }
-        FaultKind::Freeze { .. } => say!(locale, "fault-freeze", target),
-        FaultKind::Thaw { .. } => say!(locale, "fault-thaw", target),
-        FaultKind::Cut { .. } => say!(locale, "fault-cut", target),
-        FaultKind::Heal { .. } => say!(locale, "fault-heal", target),
-        FaultKind::Slow { by, .. } => say!(locale, "fault-slow", by = by.to_string(), target),
-        FaultKind::Loss { rate, .. } => say!(locale, "fault-loss", rate = rate.to_string(), target),
-        FaultKind::Block { port, .. } => {
+        Fault::Freeze { .. } => say!(locale, "fault-freeze", target),
+        Fault::Thaw { .. } => say!(locale, "fault-thaw", target),
+        Fault::Cut { .. } => say!(locale, "fault-cut", target),
+        Fault::Heal { .. } => say!(locale, "fault-heal", target),
+        Fault::Slow { by, .. } => say!(locale, "fault-slow", by = by.to_string(), target),
+        Fault::Loss { rate, .. } => say!(locale, "fault-loss", rate = rate.to_string(), target),
+        Fault::Block { port, .. } => {
             say!(locale, "fault-block-of", what = port_name(*port, locale), place)
         }
-        FaultKind::BlockPackets(rule) => {
+        Fault::BlockPackets(rule) => {
             say!(locale, "fault-block-of", what = packets_name(rule.packets, locale), place)
         }
-        FaultKind::UnblockPackets(rule) => {
+        Fault::UnblockPackets(rule) => {
             say!(locale, "fault-unblock", what = packets_name(rule.packets, locale), place)
         }
-        FaultKind::DiskFull { .. } => say!(locale, "fault-disk-full", count, hosts = target),
-        FaultKind::FreeDisk { .. } => say!(locale, "fault-free-disk", count, hosts = target),
-        FaultKind::GossipLoss { rate, .. } => {
+        Fault::DiskFull { .. } => say!(locale, "fault-disk-full", count, hosts = target),
+        Fault::FreeDisk { .. } => say!(locale, "fault-free-disk", count, hosts = target),
+        Fault::GossipLoss { rate, .. } => {
             say!(locale, "fault-gossip-loss", rate = rate.to_string(), target)
         }
-        FaultKind::KillTask { .. } => say!(locale, "fault-kill-task", target),
-        FaultKind::ByHand { action: ContainerAction::Stop(_), .. } => {
+        Fault::KillTask { .. } => say!(locale, "fault-kill-task", target),
+        Fault::ByHand { action: ContainerAction::Stop(_), .. } => {
             say!(locale, "fault-stop-task", target)
         }
-        FaultKind::ByHand { action: ContainerAction::Restart(_), .. } => {
+        Fault::ByHand { action: ContainerAction::Restart(_), .. } => {
             say!(locale, "fault-restart-task", target)
         }
-        FaultKind::ByHand { action: ContainerAction::Signal(signal), .. } => {
+        Fault::ByHand { action: ContainerAction::Signal(signal), .. } => {
             say!(locale, "fault-signal-task", signal = signal.name(), target)
         }
-        FaultKind::Push { image } => say!(locale, "fault-push", image),
-        FaultKind::Registry { name, state } => match state {
+        Fault::Push { image } => say!(locale, "fault-push", image),
+        Fault::Registry { name, state } => match state {
             RegistryState::Well => say!(locale, "fault-registry-well", name),
             RegistryState::Slow(by) => say!(locale, "fault-registry-slow", by = by.to_string(), name),
             RegistryState::Away => say!(locale, "fault-registry-away", name),
             RegistryState::Closed => say!(locale, "fault-registry-closed", name),
         },
-        FaultKind::SlowDisk { .. } if fault.is_repair() => say!(locale, "fault-fast-disk", target),
-        FaultKind::SlowDisk { by, .. } => say!(locale, "fault-slow-disk", by = by.to_string(), target),
+        Fault::SlowDisk { .. } if fault.is_repair() => say!(locale, "fault-fast-disk", target),
+        Fault::SlowDisk { by, .. } => say!(locale, "fault-slow-disk", by = by.to_string(), target),
     }
 }
 

@@ -2,8 +2,7 @@
 use sim_core::RestartRefusal;
 use sim_core::model::obstacle::{Obstacle, PlacementFilter, PlacementRefusal};
 use sim_core::metrics::obstacles::TaskFailure;
-use sim_core::model::{Event, TaskId, TaskState};
-use sim_core::record::events::Events;
+use sim_core::model::{Fact, TaskId, TaskState};
 use sim_core::record::restart_loops::own_end;
 use sim_core::model::fact::{Absence, NeedFact, NeedReaction, OomScope};
 use sim_core::model::resources::size_text;
@@ -158,8 +157,8 @@ impl ObstacleWords<'_> {
         if matches!(reason, Gone | NotAnnounced | NotListening | NotRunning | Stopping) {
             return None;
         }
-        self.recording.further_events().find_map(|record| {
-            let Event::Need(NeedFact::Missing(missing)) = record.fact else { return None };
+        self.recording.details().find_map(|record| {
+            let Fact::Need(NeedFact::Missing(missing)) = &record.fact else { return None };
             (Some(missing.task) == task && missing.reason == reason).then(|| {
                 (needed(missing, self.locale), absence(missing, &self.recording.census, self.locale))
             })

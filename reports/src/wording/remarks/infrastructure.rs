@@ -1,8 +1,7 @@
 //! Full disks, expired registry tokens, and overlay networks that are in the way of hosts or firewalls.
 
 use sim_core::Recording;
-use sim_core::model::{Event, EventRecord, FaultKind, FactId, HostId, Packets, ServiceId, ServiceMode, Subject, Subnet, SwarmPort, TaskId};
-use sim_core::record::events::{Events, Faults};
+use sim_core::model::{Fact, FactRecord, Fault, FactId, HostId, Packets, ServiceId, ServiceMode, Subject, Subnet, SwarmPort, TaskId, InfrastructureEvent};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::AllocatedNetwork;
 
@@ -29,7 +28,7 @@ struct Token {
     expired: SimTime,
 }
 
-pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
+pub(super) fn remarks(events: &[&FactRecord], recording: &Recording, locale: Locale) -> Vec<Remark> {
     let mut remarks: Vec<Remark> = recording
         .allocated_networks()
         .iter()
@@ -38,9 +37,9 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
     let mut without_space = SortedMap::<(FactId, HostId), FailedTasks>::new();
     let mut without_token = SortedMap::<Token, FailedTasks>::new();
     for record in events {
-        if let Event::NoSpace { task, host } = record.fact {
+        if let Fact::Infrastructure(InfrastructureEvent::NoSpace { task, host }) = record.fact {
             FailedTasks::add(&mut without_space, (record.cause, host), record.time, task, host);
-        } else if let Event::TokenExpired { task, host, issued, expired } = record.fact {
+        } else if let Fact::Infrastructure(InfrastructureEvent::TokenExpired { task, host, issued, expired }) = record.fact {
             let service = recording.census.task(task).and_then(|task| task.service);
             FailedTasks::add(&mut without_token, Token { service, issued, expired }, record.time, task, host);
         } else {
@@ -129,15 +128,15 @@ fn expired_token(
 }
 
 #[expect(clippy::wildcard_enum_match_arm, reason = "other events are told in sums")]
-fn of_event(at: SimTime, event: Event<'_>, recording: &Recording, locale: Locale) -> Option<Remark> {
+fn of_event(at: SimTime, event: &Fact, recording: &Recording, locale: Locale) -> Option<Remark> {
     let name = |host| recording.census.names().host(host);
     let (host, sentence, is_warning) = match event {
-        Event::DiskNotFull { host } => (host, say!(locale, "remark-disk-not-full", host = name(host)), false),
-        Event::LogTorn { host, is_repairable } => {
+        Fact::Infrastructure(InfrastructureEvent::DiskNotFull { host }) => (host, say!(locale, "remark-disk-not-full", host = name(host)), false),
+        Fact::Infrastructure(InfrastructureEvent::LogTorn { host, is_repairable }) => {
             let sentence = say!(locale, "remark-log-torn", host = name(host), repairable = is_repairable);
             (host, sentence, true)
         }
-        Event::LogRepaired { host } => (host, say!(locale, "remark-log-repaired", host = name(host)), false),
+        Fact::Infrastructure(InfrastructureEvent::LogRepaired { host }) => (host, say!(locale, "remark-log-repaired", host = name(host)), false),
         _ => return None,
     };
     Some(Remark {
@@ -151,18 +150,18 @@ fn of_event(at: SimTime, event: Event<'_>, recording: &Recording, locale: Locale
 }
 
 /// Says that a firewall closes a port for overlay traffic that no swarm of the run uses, or drops ESP that no network needs.
-fn unused_port(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
+fn unused_port(events: &[&FactRecord], recording: &Recording, locale: Locale) -> Vec<Remark> {
     let moved = events.iter().find_map(|record| {
-        if let Event::DataPathPort { port, .. } = record.fact { Some((record.time, port)) } else { None }
+        if let Fact::Infrastructure(InfrastructureEvent::DataPathPort { port, .. }) = record.fact { Some((record.time, port)) } else { None }
     });
     let faults = recording.census.faults().all();
     let usual =
-        faults.iter().find(|record| matches!(*record.kind, FaultKind::Block { port: SwarmPort::Data, .. }));
+        faults.iter().find(|record| matches!(*record.kind, Fault::Block { port: SwarmPort::Data, .. }));
     let usual = usual
         .zip(moved)
         .map(|(block, (since, port))| (block.time.max(since), say!(locale, "remark-other-data-port", port)));
     let drops_esp =
-        |fault: &FaultKind| matches!(fault, FaultKind::BlockPackets(rule) if rule.packets == Packets::Esp);
+        |fault: &Fault| matches!(fault, Fault::BlockPackets(rule) if rule.packets == Packets::Esp);
     let encrypts = recording.allocated_networks().iter().any(|allocated| allocated.network.is_encrypted());
     let esp = faults.iter().find(|fault| !encrypts && drops_esp(&fault.kind));
     let esp = esp.map(|fault| (fault.time, say!(locale, "remark-no-esp")));
@@ -200,7 +199,7 @@ pub(super) fn slow_handshake(recording: &Recording, locale: Locale) -> Vec<Remar
     };
     let mut faults = recording.census.faults().all().iter();
     let first = faults.find(|fault| {
-        matches!(*fault.kind, FaultKind::Slow { by, .. } if by.as_millis() >= 100)
+        matches!(*fault.kind, Fault::Slow { by, .. } if by.as_millis() >= 100)
             && sources().next().is_some()
     });
     Vec::from_iter(first.map(|fault| Remark::aside((fault.time, say!(locale, "remark-slow-handshake")))))

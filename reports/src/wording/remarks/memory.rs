@@ -1,6 +1,6 @@
 //! Programs that the kernel kills for lack of memory. Docker's own output only shows the exit code 137.
 use sim_core::Recording;
-use sim_core::model::{Event, EventRecord, HostId, MemoryShare, OomKill, OomScope, Subject, size_text};
+use sim_core::model::{Fact, FactRecord, HostId, MemoryShare, OomKill, OomScope, Subject, size_text};
 use sim_core::kernel::{SortedMap, SortedSet};
 
 use super::Remark;
@@ -9,15 +9,15 @@ use crate::say;
 use crate::wording::locale::Locale;
 
 /// A warning for each series of kills of one service at the same limit, or on the same host.
-pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
+pub(super) fn remarks(events: &[&FactRecord], recording: &Recording, locale: Locale) -> Vec<Remark> {
     let mut merger = Merger::new();
     let mut shares = Vec::new();
     let mut full_hosts: SortedMap<_, SortedSet<HostId>> = SortedMap::new();
     for record in events {
-        if let Event::MemoryInUse(&share) = record.fact {
+        if let Fact::MemoryInUse(share) = record.fact {
             shares.push(share);
         }
-        let Event::OutOfMemory(kill) = record.fact else { continue };
+        let Fact::OutOfMemory(kill) = &record.fact else { continue };
         let service = recording.census.task(kill.task).and_then(|task| task.service);
         let host = (kill.scope == OomScope::Host).then_some(kill.host);
         full_hosts.entry(service).or_default().extend(host);

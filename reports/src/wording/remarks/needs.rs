@@ -2,7 +2,7 @@
 
 use sim_core::Recording;
 use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{Event, EventRecord, FaultKind, Absence, FactId, MissingNeed, NeedFact, NeedReaction, ServiceId, Subject, SwarmPort, TaskId};
+use sim_core::model::{Fact, FactRecord, Fault, Absence, FactId, MissingNeed, NeedFact, NeedReaction, ServiceId, Subject, SwarmPort, TaskId};
 use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 
@@ -19,7 +19,7 @@ const PAUSE_MIN: SimDuration = SimDuration::from_secs(60);
 /// How often the same miss is told at most. The last line counts the further ones.
 const REMARKS_PER_MISS_MAX: usize = 3;
 
-pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
+pub(super) fn remarks(events: &[&FactRecord], recording: &Recording, locale: Locale) -> Vec<Remark> {
     let mut merger = Merger::new();
     let mut remarks = Vec::new();
     // By service, and by whether it is about the health check: when the needs were last met, and if that is news.
@@ -29,7 +29,7 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
     // By the name of a replica: why it has last missed something.
     let mut last_reason = SortedMap::new();
     for record in events {
-        let Event::Need(event) = record.fact else { continue };
+        let Fact::Need(event) = &record.fact else { continue };
         let at = record.time;
         let task = event.task();
         let service = recording.census.task(task).and_then(|task| task.service);
@@ -128,9 +128,9 @@ fn obstacle(
     let record = hosts.into_iter().flat_map(|other| links.between([client_host, other])).find(|fault| {
         matches!(
             *fault.kind,
-            FaultKind::Cut { .. }
-                | FaultKind::GossipLoss { .. }
-                | FaultKind::Block { port: SwarmPort::Gossip, .. }
+            Fault::Cut { .. }
+                | Fault::GossipLoss { .. }
+                | Fault::Block { port: SwarmPort::Gossip, .. }
         )
     })?;
     // Gossip can take a detour, so the fault need not be the cause.

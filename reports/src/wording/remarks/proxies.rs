@@ -5,8 +5,7 @@ use std::sync::Arc;
 use sim_core::Recording;
 use sim_core::proxy::traefik::labels::TraefikLabels;
 use sim_core::proxy::traefik::version::Version;
-use sim_core::model::{Event, EventRecord, ProxyFact, ProxyProblem, ServiceId, Subject, TaskId};
-use sim_core::record::events::Events;
+use sim_core::model::{Fact, FactRecord, ProxyFact, ProxyProblem, ServiceId, Subject, TaskId};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::proxy::Reviewer;
@@ -48,7 +47,7 @@ enum Complaint {
     },
 }
 
-pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
+pub(super) fn remarks(events: &[&FactRecord], recording: &Recording, locale: Locale) -> Vec<Remark> {
     let objects = &recording.census;
     let mut collector = ProxyRemarks {
         objects,
@@ -62,7 +61,7 @@ pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale:
         complaints: SortedSet::new(),
     };
     for record in events {
-        if let Event::Proxy(fact) = record.fact {
+        if let Fact::Proxy(fact) = &record.fact {
             collector.add(record.time, fact);
         }
     }
@@ -156,7 +155,7 @@ impl<'a> ProxyRemarks<'a> {
         else {
             return;
         };
-        let setup = self.recording.setup().and_then(|setup| setup.extensions().proxy_of(&container.image));
+        let setup = self.recording.setup.proxy_of(&container.image);
         if setup
             .is_none_or(|setup| Reviewer::new(setup, container).settings().reads_swarm_labels != Some(false))
         {

@@ -1,7 +1,7 @@
 //! Containers that belong to no service. No manager knows them, so nothing replaces them.
 
 use sim_core::Recording;
-use sim_core::model::{Event, EventRecord, StandaloneEvent, Subject};
+use sim_core::model::{Fact, FactRecord, StandaloneEvent, Subject};
 use sim_core::kernel::SortedMap;
 
 use super::Remark;
@@ -11,11 +11,11 @@ use crate::wording::locale::Locale;
 /// How many consecutive exits of a container get a remark each, if its restart policy starts it again.
 const RESTARTS_SHOWN_MAX: u32 = 2;
 
-pub(super) fn remarks(events: &[EventRecord<'_>], recording: &Recording, locale: Locale) -> Vec<Remark> {
+pub(super) fn remarks(events: &[&FactRecord], recording: &Recording, locale: Locale) -> Vec<Remark> {
     let mut restarts = SortedMap::new();
     let mut remarks = Vec::new();
     for record in events {
-        let Event::Standalone(fact) = record.fact else { continue };
+        let Fact::Standalone(fact) = &record.fact else { continue };
         let container = &*fact.container;
         let host = recording.census.names().host(fact.host);
         let count = restarts.entry((fact.host, container)).or_insert(0);

@@ -139,7 +139,8 @@ impl StoryGroups {
             if story_groups.groups.len() > groups_max {
                 return None;
             }
-            if !is_mere_step(&record.fact)
+            if !record.fact.is_detail()
+ && !is_mere_step(&record.fact)
                 && !is_omitted(record, &exits)
                 && !abridgement.omitted.contains(&record.id)
             {

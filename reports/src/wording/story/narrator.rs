@@ -3,7 +3,6 @@
 use std::sync::OnceLock;
 
 use sim_core::Recording;
-use sim_core::record::events::Faults;
 use sim_core::kernel::{SortIndirect, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, FactId, FactRecord, Failure, FileKind, NoEffect, ServiceId, ServiceMode, ServiceSpec, Slot, Subject, TaskId};
@@ -21,9 +20,7 @@ use crate::wording::changes::changes_text;
 use crate::wording::fault_groups::{FaultWords, Links};
 use crate::wording::locale::Locale;
 use crate::wording::request_reasons::mistake;
-use crate::wording::words::{
-    Enumeration, TaskNames, Wording, describe_naming, in_context, requests_failed, subject_name,
-};
+use crate::wording::words::{Enumeration, TaskNames, Wording, describe_naming, in_context, requests_failed, subject_name};
 
 /// Maximum number of tasks whose nodes are listed one by one.
 const ASSIGNMENTS_MAX: usize = 8;
@@ -242,7 +239,7 @@ impl<'a> Narrator<'a> {
 
     /// A single fact as a sentence. A command or a fault is a noun phrase: `crash of w1`.
     pub(crate) fn fact(&self, record: &FactRecord) -> String {
-        if self.objects().fault(record).is_some() {
+        if self.record.fact.fault().is_some() {
             return self.fault_words(record.id).noun.clone();
         }
         let group = Group::alone(self.describe(record), record);

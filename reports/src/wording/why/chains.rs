@@ -1,9 +1,7 @@
 //! The chain of causes of a fact, one cause per line.
-use sim_core::model::{Event, Fact, FactRecord, Subject};
-use sim_core::record::events::Events;
+use sim_core::model::{Fact, FactRecord, Subject};
 
 use super::lines::{INDENT, answer, line};
-use crate::analysis::causes::is_fault_cause;
 use crate::analysis::fact_kinds::Weight;
 use crate::analysis::story_facts::span;
 use crate::wording::remarks::kill_clause;
@@ -61,7 +59,7 @@ fn sentence(record: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>) -> Stri
 }
 
 fn cause_line(cause: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>, text: &mut Text) {
-    let is_noun = matches!(cause.fact, Fact::Command { .. }) || is_fault_cause(&cause.fact);
+    let is_noun = matches!(cause.fact, Fact::Command { .. }) || cause.fact.fault().is_some();
     let key = if is_noun { "why-because-of" } else { "story-because" };
     line(
         cause.time,
@@ -73,7 +71,7 @@ fn cause_line(cause: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>, text: 
 
 /// The reason of a fact, if it has one besides its cause.
 fn reason_line(record: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_>, text: &mut Text) {
-    if let Some(Event::OutOfMemory(kill)) = run.recording.reason(record).map(|reason| reason.fact) {
+    if let Some(kill) = run.recording.kill_behind(record) {
         let clause =
             kill_clause(kill, &narrator.name(Subject::Task(kill.task)), run.recording, narrator.locale);
         line(record.time, &format!("  {}", say!(narrator.locale, "story-because", clause)), text);

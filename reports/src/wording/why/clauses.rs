@@ -1,8 +1,7 @@
 //! A single fact as a clause in the past tense, or as a reason.
-use sim_core::record::events::Faults;
 use sim_core::model::{Fact, FactRecord, TaskState};
 
-use crate::analysis::causes::{is_fault_cause, is_heartbeat_timeout};
+use crate::analysis::causes::is_heartbeat_timeout;
 use crate::say;
 use crate::wording::story::Narrator;
 use crate::wording::words::{Wording, reason_of_fault, typed};
@@ -14,7 +13,7 @@ pub(super) fn because(record: &FactRecord, narrator: &Narrator<'_>) -> String {
         let entry = say!(locale, "loss-traffic", source, at = locale.time(record.time));
         return say!(locale, "loss-because-of", entry);
     }
-    if matches!(record.fact, Fact::Command { .. }) || is_fault_cause(&record.fact) {
+    if matches!(record.fact, Fact::Command { .. }) || record.fact.fault().is_some() {
         return reason_of_fault(&narrator.fact(record), record.time, narrator.locale);
     }
     say!(narrator.locale, "story-because", clause = clause(record, narrator))
@@ -28,7 +27,7 @@ pub(super) fn clause(record: &FactRecord, narrator: &Narrator<'_>) -> String {
     if let Fact::Command { line, host, .. } = &record.fact {
         return say!(locale, "why-was-run", line = typed(line), host = objects.names().host(*host), at);
     }
-    if objects.fault(record).is_some() {
+    if record.fact.fault().is_some() {
         return say!(locale, "fact-at", sentence = narrator.fault_words(record.id).past, at);
     }
     let Wording { kind, subject, detail, .. } = narrator.describe(record);

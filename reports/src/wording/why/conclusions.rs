@@ -4,24 +4,22 @@
 
 use sim_core::Recording;
 use sim_core::model::obstacle::Obstacle;
-use sim_core::model::{Event, NodeId, ProxyFact, ServiceId, Subject, TaskId, UpdateState};
-use sim_core::record::events::Events;
+use sim_core::model::{Fact, NodeId, ProxyFact, ServiceId, Subject, TaskId, UpdateState};
 use sim_core::kernel::SimDuration;
 
 use super::restart_loops::restart_loops;
 use super::state::service_of;
 use super::{aliases, commands, hangs, overlaps, quorum, roots, starts, traffic, updates, waits};
-use crate::analysis::anomalies::{Anomaly, AnomalyKind};
+use crate::analysis::anomalies::{Anomaly, AnomalyKind, self};
 use crate::analysis::idle_nodes::idle_since;
 use crate::analysis::lifetimes::Lifetimes;
-use crate::analysis::losses::Losses;
-use crate::analysis::losses::answered;
+use crate::analysis::losses::{Losses, answered};
 use crate::analysis::open_obstacles::{OpenObstacle, tasks_of};
 use crate::analysis::roles::{Role, Roles};
 use crate::analysis::setbacks::Setback;
 use crate::analysis::task_ends::has_ended_recently;
 use crate::analysis::updates::last_changed_by;
-use crate::analysis::{anomalies, data};
+use crate::analysis::data;
 use crate::wording::anomalies::{cost, exception_clause};
 use crate::wording::locale::Locale;
 use crate::wording::remarks::Remark;
@@ -128,14 +126,14 @@ fn is_resolved(remark: &Remark, run: &Run<'_>) -> bool {
         });
         then != now && answered(*service, run).is_some()
     };
-    let is_poll_of_proxy = |event: Event<'_>| {
-        let Event::Proxy(ProxyFact::PollFails { proxy, .. } | ProxyFact::PollSucceeds { proxy }) = event
+    let is_poll_of_proxy = |event: &Fact| {
+        let Fact::Proxy(ProxyFact::PollFails { proxy, .. } | ProxyFact::PollSucceeds { proxy }) = event
         else {
             return false;
         };
         remark.about.contains(&Subject::Task(*proxy))
     };
-    let polls = recording.further_events().filter(|record| is_poll_of_proxy(record.fact));
+    let polls = recording.details().filter(|record| is_poll_of_proxy(&record.fact));
     let mut polls = polls.skip_while(|record| record.time != remark.at).skip(1);
     remark.about.iter().any(has_changed) || polls.next().is_some()
 }

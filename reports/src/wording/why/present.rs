@@ -1,8 +1,7 @@
 //! What is wrong at the end of the run although no replica need be missing: failing requests, faults in force, stale routes.
 
 use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{Event, FaultKind, Availability, ContainerEvent, Fact, FactId, HostId, Place, ProxyFact, ServiceId, ServiceMode, Subject, Task, TaskState};
-use sim_core::record::events::{Events, Faults};
+use sim_core::model::{Fact, Fault, Availability, ContainerEvent, FactId, HostId, Place, ProxyFact, ServiceId, ServiceMode, Subject, Task, TaskState};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::image::ImageReference;
 use sim_core::record::Existence;
@@ -87,7 +86,7 @@ pub(super) fn faults_in_force(
     {
         // A slow disk of the leader delays every change.
         let of_leader = conditions.around(leader).into_iter();
-        faults.extend(of_leader.filter(|fault| matches!(*fault.kind, FaultKind::SlowDisk { .. })));
+        faults.extend(of_leader.filter(|fault| matches!(*fault.kind, Fault::SlowDisk { .. })));
     }
     // Of faults that happened together, the first stands for all.
     let groups: SortedSet<FactId> = faults.iter().map(|fault| narrator.fault(fault.id).facts[0]).collect();
@@ -187,7 +186,7 @@ fn unrepaired(fault: FactId, narrator: &Narrator<'_>) -> String {
         .census
         .faults()
         .get(fault)
-        .is_some_and(|fault| matches!(*fault.kind, FaultKind::DiskFull { .. }));
+        .is_some_and(|fault| matches!(*fault.kind, Fault::DiskFull { .. }));
     if is_disk { format!("{sentence} ({})", say!(locale, "why-effect-disk")) } else { sentence }
 }
 
@@ -212,8 +211,8 @@ fn host_of_task(task: &Task, run: &Run<'_>) -> Option<HostId> {
 fn stale_routes(service: ServiceId, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<String> {
     let objects = &run.recording.census;
     let mut lists = SortedMap::new();
-    for record in run.recording.further_events() {
-        if let Event::Proxy(ProxyFact::Lists { proxy, service: listed_service, tasks }) = record.fact
+    for record in run.recording.details() {
+        if let Fact::Proxy(ProxyFact::Lists { proxy, service: listed_service, tasks }) = &record.fact
             && objects.host_of_container(*proxy).is_some()
             && (*listed_service == service
                 || objects.task(*proxy).is_some_and(|task| task.service == Some(service)))
@@ -276,7 +275,7 @@ fn old_image(task: &Task, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<Stri
     let is_its_tag = |pushed: &str| ImageReference::parse(pushed).is_some_and(|pushed| pushed.whole() == tag);
     let mut faults = run.recording.census.faults().all().iter();
     let push =
-        faults.rfind(|fault| matches!(&*fault.kind, FaultKind::Push { image } if is_its_tag(image)))?;
+        faults.rfind(|fault| matches!(&*fault.kind, Fault::Push { image } if is_its_tag(image)))?;
     let was_pinned = match run.recording.specs.at(&service, push.time) {
         Existence::Present(spec) => spec.task.container.image == *image,
         Existence::NotYet | Existence::Removed => false,

@@ -1,7 +1,6 @@
 //! Sentences with "because": the decisive facts about a subject, each with its causes.
 
 use sim_core::Recording;
-use sim_core::record::events::Faults;
 use sim_core::kernel::{SortIndirect, SimTime};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::explanation::{PlacementOutcome, WonBy};
@@ -11,7 +10,7 @@ use sim_core::progress::{ProgressEnd, ServiceProgress};
 use super::clauses::{because, clause};
 use super::starts;
 use crate::analysis::blame::is_misconfigured;
-use crate::analysis::causes::{is_fault_cause, is_heartbeat_timeout, late_effect};
+use crate::analysis::causes::{is_heartbeat_timeout, late_effect};
 use crate::analysis::changes::changes_nothing;
 use crate::analysis::decisive_facts::{Replaced, decisive_facts, links, replaced_tasks};
 use crate::analysis::joins;
@@ -45,7 +44,7 @@ pub(super) fn reasons<'a>(
     let mut reasons = Vec::new();
     for fact in decisive_facts(subject, facts, &unaffected, &run.recording.census) {
         let mut reason = explain(fact, None, subject, run, narrator);
-        if run.recording.census.fault(fact).is_some() {
+        if run.recording.fact.fact.fault().is_some() {
             let spared = unaffected.spared_by(&narrator.fault(fact.id).facts);
             let names =
                 locale.enumerate(spared.map(|host| run.recording.census.names().host(host).to_owned()));
@@ -123,7 +122,7 @@ fn explain<'a>(
     let has_same_subject = |link: &&FactRecord| link.fact.subject() == fact.fact.subject();
     let is_asked = |link: &&FactRecord| matches!(asked, Subject::Command(_)) && link.fact.subject() == asked;
     let is_complete = matches!(fact.fact, Fact::Command { .. })
-        || recording.census.fault(fact).is_some()
+        || recording.fact.fact.fault().is_some()
         || links.first().is_some_and(is_asked)
         || matches!(fact.fact, Fact::Answer { .. }) && links.first().is_none_or(has_same_subject);
     if !is_complete && !is_misconfigured(fact, recording) {
@@ -202,7 +201,7 @@ fn append_chain(fact: &FactRecord, links: &[&FactRecord], narrator: &Narrator<'_
     let named_count = if links.len() > LINKS_MAX { LINKS_MAX - 1 } else { links.len() };
     let mut effect = fact;
     for link in &links[..named_count] {
-        let is_outage = is_heartbeat_timeout(effect) && is_fault_cause(&link.fact);
+        let is_outage = is_heartbeat_timeout(effect) && link.fact.fault().is_some();
         let because = because(link, narrator);
         *sentence = match is_outage {
             true => say!(locale, "why-heartbeats-stopped", sentence = *sentence, because),

@@ -4,7 +4,6 @@ use sim_core::Recording;
 use sim_core::client::pretty;
 use sim_core::metrics::obstacles::UpdateOutcome;
 use sim_core::metrics::conditions::Conditions;
-use sim_core::record::events::Faults;
 use sim_core::kernel::SortedSet;
 use sim_core::metrics::keys;
 use sim_core::model::{Availability, Fact, FactRecord, HostId, NodeId, NodeState, ServiceId, ServiceMode, Subject, TaskId, TaskState, UpdateState};
@@ -276,7 +275,7 @@ fn of_node(node: NodeId, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<State
 /// True if the scenario starts with a host down, and no fault or repair has touched the host since.
 fn is_down_from_start(host: HostId, run: &Run<'_>) -> bool {
     let faults = run.recording.census.faults().all();
-    run.view.setup().extensions().initial_state.down.contains(&host)
+    run.view.setup().initial_state.down.contains(&host)
         && faults.iter().all(|fault| !fault.kind.hosts().contains(&host))
 }
 

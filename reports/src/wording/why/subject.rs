@@ -1,8 +1,7 @@
 //! Finds the subject that a name refers to.
 use std::fmt;
 
-use sim_core::model::{Event, EventRecord, Fact, ObjectId, Subject, TaskId, TaskState, TrafficId};
-use sim_core::record::events::Events;
+use sim_core::model::{Fact, FactRecord, ObjectId, Subject, TaskId, TaskState, TrafficId};
 use sim_core::kernel::SortedSet;
 use sim_core::metrics::ObjectIndex;
 
@@ -81,11 +80,11 @@ fn first_node(objects: &ObjectIndex, name: &str) -> Option<Subject> {
 
 /// The host of the last container of this name outside the swarm. All that happens to it is reported with its host.
 fn host_of_standalone_container(run: &Run<'_>, name: &str) -> Option<Subject> {
-    let host = |record: EventRecord<'_>| {
-        let Event::Standalone(fact) = record.fact else { return None };
+    let host = |record: &FactRecord| {
+        let Fact::Standalone(fact) = &record.fact else { return None };
         (*fact.container == *name).then_some(Subject::Host(fact.host))
     };
-    run.recording.further_events().filter_map(host).last()
+    run.recording.details().filter_map(host).last()
 }
 
 /// All subjects with their names, by kind and in order of precedence.

@@ -1,7 +1,6 @@
 //! Gives each fact its detail. Docker's own messages become plain words where they are known.
 use sim_core::client::pretty;
-use sim_core::model::{Event, ContainerEvent, Fact, FactRecord, HostId, Loss, RaftRole, SessionEvent, Subject, TaskId, TaskState, UpdateState};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fact, ContainerEvent, FactRecord, HostId, Loss, RaftRole, SessionEvent, Subject, TaskId, TaskState, UpdateState};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::node::{CallFailure, NodeMessage};
 use sim_core::model::task::NonZeroExit;
@@ -71,7 +70,7 @@ fn detail(
             say!(locale, "detail-answer", exit, took = locale.span(took.as_nanos()))
         }
         Fact::WithoutEffect(reason) => no_effect(reason, objects.names(), locale),
-        _ if let Event::Note(text) = objects.event(record) => crate::on_one_line(text),
+        Fact::Note { text } => crate::on_one_line(text),
         Fact::RaftRole { role: RaftRole::Follower, leader: Some(leader), .. } => host(leader),
         Fact::RaftRole { term, .. } => term.to_string(),
         Fact::NodeFailed { error, .. } if CallFailure::of(error) == CallFailure::Unreachable => {

@@ -6,50 +6,35 @@ mod swarm;
 use std::sync::Arc;
 
 use docker_api::{FromJson, ReadError};
-use sim_core::model::command::{
-    ExtendedCommand, FileCommand, NetworkCommand, NodeReference, ServiceCommand, ServiceCreate, StackCommand,
-    SwarmCommand,
-};
+use sim_core::model::command::{FileCommand, NetworkCommand, NodeReference, ServiceCommand, ServiceCreate, StackCommand, SwarmCommand, NodeCommand};
 use sim_core::model::spec::{ContainerBlocks, MountBlock};
 use sim_core::model::{DockerCommand, NodeRole};
 
-use crate::{ParsedCommand, ReplicaCount};
+use crate::ReplicaCount;
 
 /// Parses a request. `request` has the words that scenario files write after `api`, such as `service create web`. `body`
 /// is its JSON.
 ///
 /// # Errors
-/// The message with which an engine rejects the request. Those for which [`DockerCommand`] has no variant need
-/// [`parse_extended`](crate::parse_extended).
+/// The message with which an engine rejects the request.
 pub fn command(request: &str, body: &str) -> Result<DockerCommand, String> {
-    match parse(request, body)? {
-        ParsedCommand { command, extended: None } => Ok(command),
-        ParsedCommand { extended: Some(_), .. } => {
-            Err(format!("`api {request}` works in the timeline of a scenario, and with `Cluster::docker`"))
-        }
-    }
-}
-
-/// Parses a request of the Engine API with its JSON body, also one that needs an extended command. `swarm init` is not
-/// parsed here, because it has docker's flags.
-pub(crate) fn parse(request: &str, body: &str) -> Result<ParsedCommand, String> {
-    let create_file = |spec| DockerCommand::File(FileCommand::Create(Box::new(spec))).into();
-    let update_file = |spec| ExtendedCommand::UpdateFile(Box::new(spec)).into();
+    let create_file = |spec| DockerCommand::File(FileCommand::Create(Box::new(spec)));
+    let update_file = |spec| DockerCommand::File(FileCommand::Replace(Box::new(spec)));
     Ok(match request.split(' ').collect::<Vec<_>>()[..] {
         ["service", "create", ref words @ ..] => {
-            DockerCommand::Service(ServiceCommand::Create(service(words, body)?)).into()
+            DockerCommand::Service(ServiceCommand::Create(service(words, body)?))
         }
         ["service", "update", ref words @ ..] => {
-            DockerCommand::Service(ServiceCommand::Replace(service(words, body)?)).into()
+            DockerCommand::Service(ServiceCommand::Replace(service(words, body)?))
         }
         ["network", "create", ..] => {
             let request: docker_api::NetworkSpec = read(body)?;
             let mut spec = convert::network(&request)?;
-            network::extras(&request)?.add_to(&mut spec);
+            network::add_extras(&request, &mut spec.extras)?;
             if spec.driver.is_empty() {
                 "overlay".clone_into(&mut spec.driver);
             }
-            DockerCommand::Network(NetworkCommand::Create { spec: Box::new(spec) }).into()
+            DockerCommand::Network(NetworkCommand::Create { spec: Box::new(spec) })
         }
         ["secret", "create", ..] => create_file(convert::secret(&read(body)?)),
         ["config", "create", ..] => create_file(convert::config(&read(body)?)),
@@ -57,10 +42,10 @@ pub(crate) fn parse(request: &str, body: &str) -> Result<ParsedCommand, String> 
         ["config", "update", ..] => update_file(convert::config(&read(body)?)),
         ["node", "update", node] => {
             let node = NodeReference::Name(node.to_owned());
-            ExtendedCommand::UpdateNode { node, spec: convert::node(&read(body)?)? }.into()
+            DockerCommand::Node(NodeCommand::Replace { node, spec: convert::node(&read(body)?)? })
         }
-        ["swarm", "update", ref flags @ ..] => update_swarm(flags, body)?.into(),
-        ["stack", "deploy", ref flags @ .., stack] => deploy_stack(stack, flags, body)?.into(),
+        ["swarm", "update", ref flags @ ..] => update_swarm(flags, body)?,
+        ["stack", "deploy", ref flags @ .., stack] => deploy_stack(stack, flags, body)?,
         _ => {
             return Err(format!(
                 "unknown request `api {request}`: expected `create` or `update` of a `service`, `secret` or `config`, \
@@ -71,13 +56,14 @@ pub(crate) fn parse(request: &str, body: &str) -> Result<ParsedCommand, String> 
 }
 
 /// A `swarm init` with the settings in `body`.
-pub(crate) fn init_swarm(init: SwarmCommand, body: &str) -> Result<ExtendedCommand, String> {
-    if !matches!(&init, SwarmCommand::Init { change, .. } if *change == Default::default()) {
-        return Err(
-            "`api swarm init` takes the settings of the swarm from its input, not from flags".to_owned()
-        );
+pub(crate) fn init_swarm(mut init: SwarmCommand, body: &str) -> Result<SwarmCommand, String> {
+    if let SwarmCommand::Init { change, settings, .. } = &mut init
+        && *change == Default::default()
+    {
+        *settings = Some(Box::new(swarm::settings(&read(body)?)?));
+        return Ok(init);
     }
-    Ok(ExtendedCommand::InitSwarm { init, settings: Box::new(swarm::settings(&read(body)?)?) })
+    Err("`api swarm init` takes the settings of the swarm from its input, not from flags".to_owned())
 }
 
 /// All requests of `docker stack deploy`. The body has the objects of the stack.
@@ -103,7 +89,7 @@ fn deploy_stack(stack: &str, flags: &[&str], body: &str) -> Result<DockerCommand
     Ok(DockerCommand::Stack(StackCommand::Deploy(Box::new(deploy))))
 }
 
-fn update_swarm(flags: &[&str], body: &str) -> Result<ExtendedCommand, String> {
+fn update_swarm(flags: &[&str], body: &str) -> Result<DockerCommand, String> {
     let mut update = swarm::settings(&read(body)?)?;
     for flag in flags {
         match *flag {
@@ -118,7 +104,7 @@ fn update_swarm(flags: &[&str], body: &str) -> Result<ExtendedCommand, String> {
             }
         }
     }
-    Ok(ExtendedCommand::UpdateSwarm(Box::new(update)))
+    Ok(DockerCommand::Swarm(SwarmCommand::Replace(Box::new(update))))
 }
 
 /// A service in the form in which it was sent: an absent block stays absent, and an empty one stays.

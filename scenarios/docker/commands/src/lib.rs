@@ -2,7 +2,7 @@
 //!
 //! | to | use |
 //! |---|---|
-//! | parse a command line | [`parse_extended`], [`parse_simulated`] |
+//! | parse a command line | [`parse_command`] |
 //! | split a pasted terminal session into command lines | [`PastedText`] |
 //! | turn stack files into a deployment | [`stack_deploy`] |
 //! | parse the body of an API request | [`api`] |
@@ -15,7 +15,6 @@ pub mod api;
 mod error;
 pub mod line;
 pub mod not_simulated;
-mod parsed;
 mod replicas;
 pub mod shell;
 pub mod suggest;
@@ -27,11 +26,10 @@ pub use {
     error::CommandError,
     line::{
         FindHost, PastedCommand, PastedText, Surroundings, address_pool, check_shell, command_words,
-        deploy_of_objects, host_names_of_first_line, ignored_flags, init_networking, next_words, no_command,
-        nth_node, parse_extended, parse_simulated, placeholder, split_prompt, stack_deploy, stack_refusal,
+        deploy_of_objects, host_names_of_first_line, ignored_flags, next_words, no_command,
+        nth_node, parse_command, placeholder, split_prompt, stack_deploy, stack_refusal,
         straightened, typed_key, usage,
     },
-    parsed::ParsedCommand,
     replicas::ReplicaCount,
 };
 

@@ -35,21 +35,20 @@ mod volume;
 use std::cell::RefCell;
 
 use clap::{ArgAction, Command, FromArgMatches, Subcommand};
-use sim_core::model::command::ExtendedCommand;
 use sim_core::model::{ContainerAction, DockerCommand, FileKind, HostId};
 
 use self::image::ImageArgs;
+use self::surroundings::STANDARD_INPUT;
+use crate::error::{CommandError, CommandProblem};
+use crate::shell;
 pub use self::node::nth_node;
 pub use self::pasted::{PastedCommand, PastedText, placeholder, straightened};
 pub use self::prompt::{host_names_of_first_line, split_prompt};
 pub use self::stack::{deploy_of_objects, stack_deploy, stack_refusal};
-use self::surroundings::STANDARD_INPUT;
 pub use self::surroundings::Surroundings;
 pub use self::swarm::typed_key;
-pub use self::swarm_networking::{address_pool, init_networking};
+pub use self::swarm_networking::address_pool;
 pub use self::usage::{command_words, next_words, usage};
-use crate::error::{CommandError, CommandProblem};
-use crate::{ParsedCommand, shell};
 
 /// Finds a host by name or address.
 pub type FindHost<'a> = &'a dyn Fn(&str) -> Option<HostId>;
@@ -72,25 +71,12 @@ pub fn check_shell(line: &str) -> Result<(), CommandError> {
     }
 }
 
-/// Like [`parse_extended`], for the commands that [`DockerCommand`] has a variant for.
-///
-/// # Errors
-/// If docker rejects the line, the simulator does not support it, or it is an [`ExtendedCommand`].
-pub fn parse_simulated(line: &str, surroundings: &Surroundings<'_>) -> Result<DockerCommand, CommandError> {
-    match parse_extended(line, surroundings)? {
-        ParsedCommand { command, extended: None } => Ok(command),
-        ParsedCommand { extended: Some(_), .. } => Err(unsupported_command(
-            line,
-            "it works in the timeline of a scenario, and with `Cluster::docker`",
-        )),
-    }
-}
 
 /// Parses the words after `docker`, or an [`api`](crate::api) request whose body is the input.
 ///
 /// # Errors
 /// If docker rejects the line, or the simulator does not support it.
-pub fn parse_extended(line: &str, surroundings: &Surroundings<'_>) -> Result<ParsedCommand, CommandError> {
+pub fn parse_command(line: &str, surroundings: &Surroundings<'_>) -> Result<DockerCommand, CommandError> {
     if let Some(request) = line.strip_prefix("api ") {
         let is = |words: [&str; 2]| request.split(' ').take(2).eq(words);
         // A program may have printed nothing.
@@ -98,20 +84,20 @@ pub fn parse_extended(line: &str, surroundings: &Surroundings<'_>) -> Result<Par
         let body = if is(["container", "exit"]) { body.unwrap_or_default() } else { body? };
         let body = String::from_utf8_lossy(&body);
         let parsed = if let Some(local) = requests::parse(request, &body) {
-            local.map(ParsedCommand::from)
+            local.map(DockerCommand::from)
         } else if is(["swarm", "init"])
-            && let DockerCommand::Swarm(init) = parse(request, surroundings)?.command
+            && let DockerCommand::Swarm(init) = parse(request, surroundings)?
         {
-            crate::api::init_swarm(init, &body).map(ParsedCommand::from)
+            crate::api::init_swarm(init, &body).map(DockerCommand::Swarm)
         } else if is(["volume", "create"]) {
-            volume::from_request(&body).map(|command| ExtendedCommand::Volume(command).into())
+            volume::from_request(&body).map(DockerCommand::Volume)
         } else {
-            crate::api::parse(request, &body)
+            crate::api::command(request, &body)
         };
         return parsed.map_err(|problem| CommandError::usage(&problem));
     }
     let parsed = parse(line, surroundings)?;
-    match unsupported::by_the_core(&parsed.command) {
+    match unsupported::by_the_core(&parsed) {
         None => Ok(parsed),
         Some(help) => Err(unsupported_command(line, help)),
     }
@@ -155,7 +141,7 @@ pub fn ignored(line: &str) -> Vec<(&'static str, String)> {
 }
 
 /// The command of a line: the words after `docker`.
-fn parse(line: &str, surroundings: &Surroundings<'_>) -> Result<ParsedCommand, CommandError> {
+fn parse(line: &str, surroundings: &Surroundings<'_>) -> Result<DockerCommand, CommandError> {
     let (variables, words) = shell::without_variables(shell::split(line)?);
     let client = surroundings.client_with(variables);
     let surroundings = &surroundings.with_client(&client);
@@ -184,7 +170,7 @@ fn parse(line: &str, surroundings: &Surroundings<'_>) -> Result<ParsedCommand, C
         Docker::Config(config) => {
             config.into_command(FileKind::Config, surroundings).map(DockerCommand::File)
         }
-        Docker::Volume(volume) => return Ok(ExtendedCommand::Volume(volume.into_command()?).into()),
+        Docker::Volume(volume) => volume.into_command().map(DockerCommand::Volume),
         Docker::Stack(stack) => stack.into_command(surroundings).map(DockerCommand::Stack),
         Docker::Info { format } | Docker::System(SystemArgs::Info { format }) => {
             let template = format::of_engine(format.as_deref());
@@ -208,8 +194,8 @@ fn parse(line: &str, surroundings: &Surroundings<'_>) -> Result<ParsedCommand, C
     checked(command.into())
 }
 
-fn checked(parsed: ParsedCommand) -> Result<ParsedCommand, CommandError> {
-    format::check_fields(&parsed.command).map(|()| parsed)
+fn checked(parsed: DockerCommand) -> Result<DockerCommand, CommandError> {
+    format::check_fields(&parsed).map(|()| parsed)
 }
 
 /// The docker commands that the simulator supports.

@@ -1,14 +1,12 @@
 //! What the engine that serves a controller can do to the running cluster. Nothing here lets time pass.
 use std::net::Ipv4Addr;
 
-use sim_core::compat::setup::{base_on_version, mark_as_probe, probe_result};
 use sim_core::model::command::{FileCommand, Listing};
 use sim_core::model::details::DockerError;
-use sim_core::model::setup::Stimulus;
+use sim_core::model::setup::{Stimulus, ClientCommand};
 use sim_core::model::{CommandId, DockerCommand, FileKind, HostId};
 
 use crate::cluster::{Cluster, Watcher};
-use crate::docker::ParsedCommand;
 
 /// A running cluster, and the host whose engine has a request.
 pub struct EngineAccess<'a> {
@@ -36,31 +34,28 @@ impl EngineAccess<'_> {
     }
 
     /// Starts the command that a write stands for. With a `version`, the leader refuses it if its object has another one by then.
-    pub fn send(&mut self, line: &str, parsed: ParsedCommand, version: Option<u64>) -> CommandId {
-        let id = CommandId(self.cluster.commands);
-        if let Some(extended) = parsed.extended {
-            self.cluster.simulation.extend_command(id, extended);
-        }
-        let command = self.cluster.next_command(line, parsed.command);
-        if let Some(version) = version {
-            base_on_version(&mut self.cluster.simulation, id, version);
-        }
-        self.cluster.controllers.adopt(id);
-        self.cluster
-            .enter(Stimulus::Commands { host: Some(self.host), commands: vec![command] }, self.watcher);
-        id
+    pub fn send(&mut self, line: &str, command: DockerCommand, version: Option<u64>) -> CommandId {
+        let command = ClientCommand { based_on: version, ..self.cluster.next_command(line, command) };
+        self.enter(command)
     }
 
     /// Sends a read to the leader and back, with all the delays and errors of that way. It leaves no fact.
     pub fn ask_leader(&mut self) -> CommandId {
-        mark_as_probe(&mut self.cluster.simulation, CommandId(self.cluster.commands));
         let cheapest_read = DockerCommand::File(FileCommand::List(FileKind::Config, Listing::default()));
-        self.send("config ls", cheapest_read.into(), None)
+        let command = ClientCommand { is_probe: true, ..self.cluster.next_command("config ls", cheapest_read) };
+        self.enter(command)
+    }
+
+    fn enter(&mut self, command: ClientCommand) -> CommandId {
+        let id = command.id;
+        self.cluster.controllers.adopt(id);
+        self.cluster.enter(Stimulus::Commands { host: Some(self.host), commands: vec![command] }, self.watcher);
+        id
     }
 
     /// How [`Self::ask_leader`] has ended. None until then.
     #[must_use]
     pub fn answer_of_leader(&self, question: CommandId) -> Option<Result<(), &DockerError>> {
-        Some(probe_result(&self.cluster.simulation, question)?.errors.first().map_or(Ok(()), Err))
+        Some(self.cluster.simulation.probe_result(question)?.errors.first().map_or(Ok(()), Err))
     }
 }

@@ -1,6 +1,6 @@
 //! The way of one request from a controller to an engine and back, with the interrupt that may hit it.
 use reports::analysis::controllers::{ConnectionFailure, InterruptKind, Interruption, RequestSummary};
-use sim_core::model::{FaultKind, CommandId, HostId, Place};
+use sim_core::model::{Fault, CommandId, HostId, Place};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::Stimulus;
 use sim_core::run::HostState;
@@ -95,7 +95,7 @@ impl Exchange {
                 cluster.enter(Stimulus::Commands { host: None, commands: vec![command] }, watcher);
             }
             InterruptKind::Crash | InterruptKind::LoseLeader => {
-                let crash = FaultKind::Crash { hosts: vec![self.client] };
+                let crash = Fault::Crash { hosts: vec![self.client] };
                 let faults =
                     if kind == InterruptKind::Crash { vec![crash] } else { cuts_around_leader(cluster) };
                 if faults.is_empty() {
@@ -200,13 +200,13 @@ impl Exchange {
 }
 
 /// The cuts between the leader and the other managers. Empty if there is no leader, or no other manager.
-fn cuts_around_leader(cluster: &Cluster) -> Vec<FaultKind> {
+fn cuts_around_leader(cluster: &Cluster) -> Vec<Fault> {
     let view = cluster.simulation.view();
     let Some(leader) = view.leader() else { return Vec::new() };
     let mut cuts = Vec::new();
     for listing in view.node_listings() {
         if listing.manager.is_some() && listing.node.host != leader {
-            cuts.push(FaultKind::Cut {
+            cuts.push(Fault::Cut {
                 from: Place::Host(leader),
                 to: Place::Host(listing.node.host),
                 one_way: false,

@@ -3,8 +3,7 @@ use reports::analysis::controllers::{ControllerDefect, ControllerLog, LoggedRequ
 use reports::wording::controllers::interruption_clause;
 use reports::wording::time::time_as_written;
 use reports::locale::Locale;
-use sim_core::model::{FaultKind, HostId};
-use sim_core::compat::notes::fault_of;
+use sim_core::model::{Fault, HostId};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::Stimulus;
 use sim_core::run::HostState;
@@ -95,7 +94,7 @@ impl Hosted {
         let unchecked = self.disk_checked..context.cluster.now();
         self.disk_checked = unchecked.end;
         for entry in setup.timeline.iter().filter(|entry| unchecked.contains(&entry.at)) {
-            if let Some(FaultKind::LoseDisk { hosts }) = fault_of(&entry.stimulus, setup.extensions())
+            if let Some(Fault::LoseDisk { hosts }) = entry.stimulus.fault().cloned()
                 && hosts.contains(&self.declared.host)
             {
                 self.process.lose_disk();

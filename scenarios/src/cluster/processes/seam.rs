@@ -8,7 +8,6 @@ use std::sync::Arc;
 
 use reports::analysis::controllers::{ConnectionFailure, ControllerDefect, RequestSummary};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::setup::UserData;
 use sim_core::model::{HostId, Setup};
 
 use super::access::EngineAccess;
@@ -180,12 +179,4 @@ impl fmt::Debug for SharedProgram {
 impl UnwindSafe for SharedProgram {}
 impl RefUnwindSafe for SharedProgram {}
 
-/// The programs of a set-up, by the names of their controllers.
-pub(in crate::cluster) fn programs(setup: &Setup) -> &[(String, SharedProgram)] {
-    setup.extensions().controller_programs.get::<Vec<(String, SharedProgram)>>().map_or(&[], Vec::as_slice)
-}
 
-/// Says which programs the runs of a set-up start for its controllers, by their names.
-pub fn bind_programs(setup: &mut Setup, programs: Vec<(String, SharedProgram)>) {
-    setup.extensions_mut().controller_programs = UserData::new(programs);
-}

@@ -11,7 +11,6 @@ use sim_core::model::{DockerCommand, HostId};
 use super::super::job::{Job, Stop};
 use super::docker::local;
 use super::places::{below, is_of_system};
-use crate::docker::ParsedCommand;
 
 /// What the shell knows about the bind mounts of services.
 #[derive(Clone, Debug, Default)]
@@ -45,7 +44,7 @@ fn sources_in(command: &DockerCommand) -> SortedSet<&String> {
 
 impl Job<'_> {
     /// Looks at the bind mounts of a command that is about to be sent to a host.
-    pub(super) fn prepare_bind_mounts(&mut self, host: HostId, parsed: &ParsedCommand) -> Result<(), Stop> {
+    pub(super) fn prepare_bind_mounts(&mut self, host: HostId, parsed: &DockerCommand) -> Result<(), Stop> {
         if !self.hosts_have_own_files() {
             return Ok(());
         }
@@ -57,7 +56,7 @@ impl Job<'_> {
                 }
             }
         }
-        let sources = sources_in(&parsed.command);
+        let sources = sources_in(&parsed);
         for source in &sources {
             if !self.can_be_missing(source) {
                 continue;
@@ -76,7 +75,7 @@ impl Job<'_> {
     pub(super) fn missing_source_of_container(
         &self,
         host: HostId,
-        parsed: &ParsedCommand,
+        parsed: &DockerCommand,
         words: &[String],
     ) -> Option<String> {
         let (LocalCommand::Run { spec, .. } | LocalCommand::Create(spec)) = local(parsed)? else {

@@ -514,7 +514,7 @@ impl Job<'_> {
     fn is_proxy(&self, name: &str) -> bool {
         let mut services = self.cluster().objects().services().map(|(_, service)| service);
         let service = services.find(|service| !service.removed && service.name == name);
-        let proxy = service.and_then(|service| self.view().setup().extensions().proxy_of(&service.image));
+        let proxy = service.and_then(|service| self.view().setup().proxy_of(&service.image));
         proxy.is_some_and(|proxy| proxy.forwards())
     }
 }

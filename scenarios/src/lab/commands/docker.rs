@@ -7,7 +7,7 @@ use shell::{call, with_environment};
 use sim_core::model::standalone::LocalCommand;
 use sim_core::cluster::probe::{Reach, Silence};
 use sim_core::kernel::SimDuration;
-use sim_core::model::command::{ExtendedCommand, ServiceCommand, StackCommand, SwarmCommand};
+use sim_core::model::command::{ServiceCommand, StackCommand, SwarmCommand};
 use sim_core::model::details::ErrorKind;
 use sim_core::model::spec::ContainerOptions;
 use sim_core::model::{CommandId, DockerCommand, HostId, TransportProtocol};
@@ -18,7 +18,7 @@ use super::super::job::{INTERRUPTED, Job, Outcome, Stop};
 use super::containers::{self, ShellRole};
 use super::{Arguments, Flags, owned};
 use crate::cluster::{ANSWER_TIMEOUT, CommandOutput};
-use crate::docker::{self, CommandError, ParsedCommand};
+use crate::docker::{self, CommandError};
 use crate::shell::quote;
 
 pub(super) fn docker(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome {
@@ -73,7 +73,7 @@ pub(super) fn docker(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outcome 
 
 /// A command line that parses, and the files of the shell that it has read.
 struct ReadCommand {
-    parsed: ParsedCommand,
+    parsed: DockerCommand,
     files: BTreeMap<String, String>,
 }
 
@@ -150,10 +150,10 @@ impl Job<'_> {
         };
         let mut client = Client { files: &files, ..self.client.clone() };
         client.variables.extend(self.shell.scope.environment());
-        let parsed = self.cluster().parse_with(&line_of(words), input, &client, docker::parse_extended);
+        let parsed = self.cluster().parse_with(&line_of(words), input, &client);
         let mut parsed = parsed.map_err(|error| Box::new(Refusal { error, lacks_file: lacks_file.get() }))?;
         if let (DockerCommand::Swarm(SwarmCommand::Unlock { key }), Some(typed)) =
-            (&mut parsed.command, input)
+            (&mut parsed, input)
         {
             *key = docker::typed_key(typed.trim());
         }
@@ -168,7 +168,7 @@ impl Job<'_> {
         self.advertise_listen_address(&mut words);
         self.adapt_node_name(&mut words);
         let mut read = self.read_command(&words, input.as_deref());
-        if read.as_ref().is_ok_and(|read| self.adapt_join(host, &read.parsed.command, &mut words)) {
+        if read.as_ref().is_ok_and(|read| self.adapt_join(host, &read.parsed, &mut words)) {
             read = self.read_command(&words, input.as_deref());
         }
         if words != typed {
@@ -202,7 +202,7 @@ impl Job<'_> {
             }
         };
         let parsed = read.parsed.clone();
-        let command = &parsed.command;
+        let command = &parsed;
         if let Some(source) = self.missing_source_of_container(host, &parsed, &words) {
             let error = "invalid mount config for type \"bind\": bind source path does not exist";
             self.fail(&format!("docker: Error response from daemon: {error}: {source}"));
@@ -257,11 +257,11 @@ impl Job<'_> {
     fn note_before_sending(
         &mut self,
         host: HostId,
-        parsed: &ParsedCommand,
+        parsed: &DockerCommand,
         words: &[String],
         has_input: bool,
     ) {
-        let command = &parsed.command;
+        let command = &parsed;
         for (flag, hint) in docker::internal::ignored(&line_of(words)) {
             self.note(
                 "shell-ignored-flag",
@@ -289,7 +289,7 @@ impl Job<'_> {
         &mut self,
         host: HostId,
         id: CommandId,
-        parsed: &ParsedCommand,
+        parsed: &DockerCommand,
         words: &[String],
         exit: u8,
     ) {
@@ -297,7 +297,7 @@ impl Job<'_> {
             .host_view(host)
             .bridges()
             .any(|bridge| words.iter().any(|word| word.rsplit('=').next() == Some(&bridge.spec.name)));
-        if exit != 0 && names_bridge && matches!(parsed.command, DockerCommand::Service(_)) {
+        if exit != 0 && names_bridge && matches!(parsed, DockerCommand::Service(_)) {
             self.note("shell-bridge-service", &[]);
         }
         if let Some(LocalCommand::Run { spec, .. }) = local(parsed)
@@ -444,8 +444,8 @@ impl Job<'_> {
 }
 
 /// What a command asks of its own engine, if it does not concern the swarm.
-pub(super) fn local(parsed: &ParsedCommand) -> Option<&LocalCommand> {
-    if let Some(ExtendedCommand::Local(command)) = &parsed.extended { Some(command) } else { None }
+pub(super) fn local(parsed: &DockerCommand) -> Option<&LocalCommand> {
+    if let DockerCommand::Local(command) = parsed { Some(command) } else { None }
 }
 
 fn line_of(words: &[String]) -> String {

@@ -2,7 +2,7 @@
 use shell::MISUSE;
 
 use serde_json::Value;
-use sim_core::model::{FaultKind, HostId, TrafficId};
+use sim_core::model::{Fault, HostId, TrafficId};
 use sim_core::kernel::SortedSet;
 
 use super::super::action::ActionKind;
@@ -60,15 +60,15 @@ impl Job<'_> {
 
     /// Applies a fault, written as between the braces after `fault:`.
     pub(super) fn inject(&mut self, text: String) -> Result<(), Stop> {
-        let faults = self.cluster().faults_in(&text).map_err(|errors| self.reject("fault", &errors))?;
+        let faults = self.cluster().parse_fault(&text).map_err(|errors| self.reject("fault", &errors))?;
         for fault in &faults {
-            let (FaultKind::KillTask { task } | FaultKind::ByHand { task, .. }) = fault else { continue };
+            let (Fault::KillTask { task } | Fault::ByHand { task, .. }) = fault else { continue };
             if let Err(error) = self.cluster().find_task(task) {
                 return Err(Stop::Abort(self.refuse(&format!("fault: {error}"))));
             }
         }
         self.act(ActionKind::Fault(text))?;
-        if faults.iter().any(|fault| matches!(fault, FaultKind::Heal { .. })) {
+        if faults.iter().any(|fault| matches!(fault, Fault::Heal { .. })) {
             self.restore_firewalls()?;
         }
         Ok(())

@@ -16,7 +16,6 @@ use super::super::job::Job;
 use super::containers::is_toolbox;
 use super::dns::Resolved;
 use super::docker::local;
-use crate::docker::ParsedCommand;
 
 /// The tags without a digit that well-known images have.
 const USUAL_TAGS: [&str; 7] = ["", "latest", "alpine", "stable", "mainline", "slim", "lts"];
@@ -53,8 +52,8 @@ fn is_viewer(image: &str) -> bool {
 
 impl Job<'_> {
     /// Notes what the simulation assumes about the images and programs that a command names.
-    pub(super) fn note_images(&mut self, parsed: &ParsedCommand) {
-        let command = &parsed.command;
+    pub(super) fn note_images(&mut self, parsed: &DockerCommand) {
+        let command = &parsed;
         if let Some(LocalCommand::Run { spec, .. } | LocalCommand::Create(spec)) = local(parsed) {
             self.note_unknown_image(&spec.task.container.image, "shell-assumed-program");
             self.note_standalone_command(spec);
@@ -179,8 +178,8 @@ impl Job<'_> {
     }
 
     /// Notes what a newcomer would not expect after a command that has succeeded on a host.
-    pub(super) fn note_result(&mut self, parsed: &ParsedCommand, host: HostId) {
-        for create in created_services(&parsed.command) {
+    pub(super) fn note_result(&mut self, parsed: &DockerCommand, host: HostId) {
+        for create in created_services(&parsed) {
             let mut ports = create.spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
             ports
                 .clone()
@@ -192,7 +191,7 @@ impl Job<'_> {
                 ports.next().map(|port| port.published_port),
             );
         }
-        if let DockerCommand::Service(ServiceCommand::Update { service: name, .. }) = &parsed.command
+        if let DockerCommand::Service(ServiceCommand::Update { service: name, .. }) = &parsed
             && let Some(store) = self.view().store()
             && store
                 .services()
@@ -200,7 +199,7 @@ impl Job<'_> {
         {
             self.note("shell-task-stops", &[]);
         }
-        if let DockerCommand::Container(ContainerCommand::Act { containers, .. }) = &parsed.command {
+        if let DockerCommand::Container(ContainerCommand::Act { containers, .. }) = &parsed {
             let mut stopped = containers.iter().filter_map(|name| self.host_view(host).container(name));
             if stopped.any(|details| {
                 details.standalone.is_none() && lacks_stop_handler(&details.container.task.spec.container)
@@ -226,7 +225,7 @@ impl Job<'_> {
             }
         } else if let Some(LocalCommand::Image(ImageCommand::Build { .. })) = local(parsed) {
             self.note("shell-built", &[("host", &self.name_of(host))]);
-        } else if matches!(parsed.command, DockerCommand::Swarm(SwarmCommand::Leave { .. }))
+        } else if matches!(parsed, DockerCommand::Swarm(SwarmCommand::Leave { .. }))
             && !self.is_of_page
             && self.view().store().is_some_and(|store| {
                 store.nodes().any(|node| {

@@ -37,7 +37,7 @@ pub(super) fn kubernetes(job: &mut Job<'_>, _: &str, arguments: &[&str]) -> Outc
 }
 
 fn settings(job: &Job<'_>) -> Settings {
-    job.shell.kubernetes.unwrap_or_else(|| Settings::before_overrides(job.view().setup()))
+    job.shell.kubernetes.unwrap_or_else(|| job.view().setup().kubernetes)
 }
 
 fn set(job: &mut Job<'_>, settings: Settings) {
@@ -51,7 +51,7 @@ fn set(job: &mut Job<'_>, settings: Settings) {
 /// Compares the session so far under both systems. A fork runs on until Kubernetes has settled; the session's clock stands still.
 fn compare(job: &Job<'_>) -> Comparison {
     let mut setup = Setup { until: job.now(), ..job.view().setup().clone() };
-    settings(job).override_in(&mut setup);
+    setup.changed_kubernetes = Some(settings(job));
     let record = |until: SimTime| {
         let mut copy = job.cluster().fork();
         copy.run_for(until.since(copy.now()));

@@ -46,7 +46,7 @@ fn own_place(host: HostId, path: &str) -> String {
 
 impl Job<'_> {
     pub(super) fn hosts_have_own_files(&self) -> bool {
-        self.view().setup().extensions().hosts_have_own_files
+        self.view().setup().hosts_have_own_files
     }
 
     pub(in crate::lab) fn working_directory(&self) -> String {
@@ -92,7 +92,7 @@ impl Job<'_> {
 
     /// True for a path that hosts have mounted from one place.
     pub(super) fn is_mounted_everywhere(&self, path: &str) -> bool {
-        let shared = self.view().setup().extensions().shared_folders.iter().map(String::as_str);
+        let shared = self.view().setup().shared_folders.iter().map(String::as_str);
         shared.chain([VAGRANT]).any(|folder| below(path, folder).is_some())
     }
 

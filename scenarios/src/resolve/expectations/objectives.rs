@@ -7,7 +7,7 @@ use super::super::reader::{Reader, unit};
 use super::ExpectationReader;
 use crate::error::{Location, Problem};
 use crate::expect::objective::{ANY_DURATION, ANY_SHARE, Objective};
-use crate::expect::{ExtendedCondition, When};
+use crate::expect::When;
 use crate::file::{BoundsFile, NumberOrBounds, TextOrTable};
 use crate::units;
 
@@ -71,7 +71,7 @@ impl ExpectationReader<'_, '_> {
     }
 
     /// Takes the objectives that were read. Only latencies can be followed from instant to instant.
-    pub(super) fn take_objectives(&mut self, when: Option<When>) -> Vec<ExtendedCondition> {
+    pub(super) fn take_objectives(&mut self, when: Option<When>) -> Vec<Objective> {
         let objectives = std::mem::take(&mut self.objectives);
         let is_of_instants = matches!(
             when,
@@ -87,7 +87,7 @@ impl ExpectationReader<'_, '_> {
                 "use `over` for a window, or leave the time out for the whole run",
             );
         }
-        objectives.into_iter().map(ExtendedCondition::Objective).collect()
+        objectives
     }
 }
 

@@ -41,7 +41,7 @@ impl ExpectationReader<'_, '_> {
                 reader.invalid(name, at, "site", &help)
             })
         })?;
-        self.at.site = Some(site.name.as_str().into());
+        self.site = Some(site.name.clone());
         self.impact_objectives();
         Some(ExpectationSubject::Service { name: site.service.clone(), conditions: Vec::new() })
     }

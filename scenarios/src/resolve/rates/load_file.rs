@@ -1,4 +1,6 @@
 //! Reads the points of a load file as the scenario states, and records for the report what was read.
+use std::sync::Arc;
+
 use reports::analysis::load_files::LoadSummary;
 use sim_core::kernel::SimDuration;
 use stacks::{Client, FileError};
@@ -49,7 +51,11 @@ pub(super) fn points(
     let text = parse::any_size(&bytes).unwrap_or_else(|| String::from_utf8_lossy(&bytes));
     match read(&parse::with_line_feeds(&text), &keys, played) {
         Ok((points, summary)) => {
-            summary.store_in(&mut reader.extensions);
+            // Another source may have read the same.
+            let summary = Arc::new(summary);
+            if !reader.load_files.contains(&summary) {
+                reader.load_files.push(summary);
+            }
             Some(points)
         }
         Err(TableError { line, problem, help, keys: solution }) => {

@@ -90,11 +90,12 @@ impl Timeline<'_> {
     ) {
         let EntryFile { id, on, ip, input, placeholders, .. } = entry;
         let host = reader.given(on, "on", names::host(self.names));
+        let mut adopted_address = None;
         if let Some((text, host)) = ip.as_ref().zip(host)
             && let Some(address) = reader.given(ip, "ip", read_address)
         {
             self.addresses.change(time, host, address, reader.place(text.at, "ip"));
-            reader.extensions.adopted_addresses.insert(CommandId(self.commands), address);
+            adopted_address = Some(address);
         }
         let mut placed = Vec::new();
         let typed = input.as_ref().map(|text| reader.with_known_parameters(text, "input"));
@@ -105,10 +106,11 @@ impl Timeline<'_> {
             placed.extend(self.commands(reader, time, text, host, &typed));
         }
         let (hosts, mut commands): (Vec<Option<HostId>>, Vec<ClientCommand>) = placed.into_iter().unzip();
-        for (pair, command) in hosts.windows(2).zip(commands.iter().skip(1)) {
-            if pair[0] != pair[1] {
-                self.resolved.host_changes.insert(command.id, pair[1]);
-            }
+        if let Some(first) = commands.first_mut() {
+            first.adopts_address = adopted_address;
+        }
+        for (pair, command) in hosts.windows(2).zip(commands.iter_mut().skip(1)) {
+            command.moves_to = (pair[0] != pair[1]).then_some(pair[1]);
         }
         let host = hosts.first().copied().flatten();
         if let TextOrList::List(list) = lines
@@ -264,12 +266,12 @@ impl Timeline<'_> {
         let surroundings = Surroundings::new(&find_host, self.client, input.text.as_deref(), &input.is_read)
             .with_placeholders(input.has_placeholders)
             .keeping_stack_files(&stack_files);
-        let docker::ParsedCommand { command, extended, .. } = docker::parse_extended(&line, &surroundings)?;
+        let command = docker::parse_command(&line, &surroundings)?;
         created_services(&command).iter().for_each(|create| self.add_service(create));
         self.replicas.apply(&command)?;
         let (stack_files, stack) = stack_files.take().unzip();
         if let (Some(stack), DockerCommand::Stack(StackCommand::Deploy(deploy))) = (&stack, &command) {
-            read_statements(stack, deploy).map_err(docker::stack_refusal)?.store_in(&mut reader.extensions);
+            reader.setup.statements.add(&read_statements(stack, deploy).map_err(docker::stack_refusal)?);
         }
         if let DockerCommand::Service(ServiceCommand::Update { service, changes, .. }) = &command {
             for change in changes {
@@ -284,12 +286,8 @@ impl Timeline<'_> {
         let id = CommandId(self.commands);
         self.commands += 1;
         self.stack_files.declare(id, &stack_files.unwrap_or_default(), input.position, &mut reader.declared);
-        reader.extensions.commands.extend(extended.map(|extended| (id, Arc::new(extended))));
-        reader
-            .extensions
-            .init_networking
-            .extend(docker::init_networking(&line, &command).map(|flags| (id, flags)));
-        Ok(Some(ClientCommand { id, line: line.into(), command: Arc::new(command) }))
+        reader.data_path_ports.extend(super::super::infrastructure::moved_port(&command));
+        Ok(Some(ClientCommand::new(id, &line, command)))
     }
 
     /// Guesses which service an invalid command would have created, so that references to it cause no further errors.

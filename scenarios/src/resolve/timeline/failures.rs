@@ -1,7 +1,7 @@
 //! `failures`: processes that add faults and repairs to the timeline.
 use std::ops::RangeInclusive;
 
-use sim_core::model::FaultKind;
+use sim_core::model::Fault;
 use sim_core::kernel::SimDuration;
 
 use super::super::faults::{self, Target};
@@ -51,7 +51,7 @@ impl Timeline<'_> {
             let (line, faults, repair) = (at.line, faults.into(), time_to_repair);
             let process = FailureProcess { entry, line, label, stream, faults, between, repair };
             let spent =
-                process.outages(self.seed, end).try_for_each(|_| self.repeated.spend(entries_per_failure));
+                crate::fault_plan::draw_process(process, self.seed, end).try_for_each(|_| self.repeated.spend(entries_per_failure));
             if let Err(exceeded) = spent {
                 return reader.exceed(at, exceeded);
             }
@@ -61,8 +61,8 @@ impl Timeline<'_> {
 }
 
 /// Checks that a process has a time to repair if, and only if, there is something to repair.
-fn check_repair(reader: &mut Reader<'_>, file: &ProcessFile, faults: &[FaultKind], at: &Location) {
-    if faults.iter().any(FaultKind::is_repair) {
+fn check_repair(reader: &mut Reader<'_>, file: &ProcessFile, faults: &[Fault], at: &Location) {
+    if faults.iter().any(Fault::is_repair) {
         let problem = Problem::Contradiction("this is a repair, and not a fault");
         let help = "write the fault, such as `crash`: the process repairs it after the time in `repair`";
         reader.fail(reader.place(file.fault.at, "fault"), problem, help);

@@ -204,7 +204,7 @@ pub(in crate::runner) fn site_of<'a>(
     expectation: &Expectation,
     context: &ConditionContext<'a>,
 ) -> Option<&'a Site> {
-    let name = expectation.site()?;
+    let name = expectation.site.as_deref()?;
     SiteList::of(context.view.setup())?.sites.iter().find(|site| site.name == name)
 }
 

@@ -4,8 +4,7 @@ use std::ops::Range;
 use reports::wording::time::time_as_written;
 use sim_core::metrics::impact::is_from_users;
 use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{FaultKind, ObjectId, TrafficId};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault, ObjectId, TrafficId};
 use sim_core::kernel::{SortIndirect, SimTime, SortedSet};
 
 use super::{sending, whole_second};
@@ -123,7 +122,7 @@ impl<'a> Users<'a> {
     /// The times of the faults of hosts and links in a period.
     fn faults(&self, period: &Period) -> impl Iterator<Item = SimTime> {
         let is_disruptive =
-            |kind: &FaultKind| !(kind.is_repair() || kind.hosts().is_empty() && kind.links().is_empty());
+            |kind: &Fault| !(kind.is_repair() || kind.hosts().is_empty() && kind.links().is_empty());
         let all = self.context.objects.faults().all().iter();
         all.filter(move |fault| period.contains(&fault.time) && is_disruptive(&fault.kind))
             .map(|fault| fault.time)

@@ -462,7 +462,7 @@ fn broken_properties(run: &RunOutcome) -> Vec<usize> {
 }
 
 fn controllers_of(run: &RunOutcome, scenario: &Scenario) -> ControllerOutcome {
-    let logs = VerdictNotes::of(&run.recording).controllers.clone();
+    let logs = run.notes.controllers.clone();
     ControllerOutcome::new(logs, &scenario.setup, &run.recording.facts, run.simulation.trace_hash())
 }
 

@@ -1,7 +1,6 @@
 //! The changes that the commands and faults of a scenario lead to: Raft commits, and new states of tasks.
 use scenarios::runner::RunObserver;
 use sim_core::View;
-use sim_core::record::events::Faults;
 use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{ContainerEvent, Fact, FactRecord, HostId, NodeId, ServiceId, Slot, Subject, TaskId, TaskState};
@@ -65,6 +64,9 @@ pub struct Changes {
 
 impl RunObserver for Changes {
     fn fact(&mut self, record: &FactRecord, objects: &ObjectIndex) {
+        if record.fact.is_detail() {
+            return;
+        }
         if let Fact::TaskState { to: TaskState::Running, .. } = record.fact {
             self.first_task_start.get_or_insert(record.time);
         } else if let Fact::ServiceUpdateStatus { service, .. } = record.fact {
@@ -105,7 +107,7 @@ impl Changes {
 
     /// Notes and returns the number of the command or fault behind a fact. None if its causes only lead to the start.
     fn trace_origin(&mut self, record: &FactRecord, objects: &ObjectIndex) -> Option<usize> {
-        let origin = if matches!(record.fact, Fact::Command { .. }) || objects.fault(record).is_some() {
+        let origin = if matches!(record.fact, Fact::Command { .. }) || record.fact.fault().is_some() {
             self.origin_times.push(record.time);
             Some(self.origin_times.len() - 1)
         } else {
@@ -114,7 +116,7 @@ impl Changes {
             let latest = self.origin_times.len().checked_sub(1).filter(|_| is_election);
             self.origins.get(record.cause.0 as usize).copied().flatten().or(latest)
         };
-        // Extended facts leave gaps between the ids.
+        // Details leave gaps between the ids.
         self.origins.resize(record.id.0 as usize, None);
         self.origins.push(origin);
         origin

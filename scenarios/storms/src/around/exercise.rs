@@ -2,8 +2,7 @@
 use reports::analysis::untested::{Untested, UntestedKind};
 use scenarios::Scenario;
 use scenarios::runner::RunObserver;
-use sim_core::model::{FaultKind as RecordedFault, CommandId, Fact, FactId, FactRecord, HostId, Place, ServiceMode};
-use sim_core::record::events::Faults;
+use sim_core::model::{Fault as Fault, CommandId, Fact, FactId, FactRecord, HostId, Place, ServiceMode};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 
@@ -93,17 +92,17 @@ pub(super) struct Gap {
 
 impl PlannedStep {
     /// True if a fault that is recorded at its time is this step, or one of its links.
-    fn is_recorded_as(&self, fault: &RecordedFault, objects: &ObjectIndex) -> bool {
+    fn is_recorded_as(&self, fault: &Fault, objects: &ObjectIndex) -> bool {
         let StepKind::Fault(kind) = self.kind else { return false };
         let is_same_kind = match kind {
-            FaultKind::Crash | FaultKind::ZoneOutage => matches!(fault, RecordedFault::Crash { .. }),
-            FaultKind::Stop => matches!(fault, RecordedFault::Stop { .. }),
-            FaultKind::Kill => matches!(fault, RecordedFault::Kill { .. }),
-            FaultKind::Freeze => matches!(fault, RecordedFault::Freeze { .. }),
-            FaultKind::Partition => matches!(fault, RecordedFault::Cut { .. }),
-            FaultKind::SlowLink => matches!(fault, RecordedFault::Slow { .. }),
+            FaultKind::Crash | FaultKind::ZoneOutage => matches!(fault, Fault::Crash { .. }),
+            FaultKind::Stop => matches!(fault, Fault::Stop { .. }),
+            FaultKind::Kill => matches!(fault, Fault::Kill { .. }),
+            FaultKind::Freeze => matches!(fault, Fault::Freeze { .. }),
+            FaultKind::Partition => matches!(fault, Fault::Cut { .. }),
+            FaultKind::SlowLink => matches!(fault, Fault::Slow { .. }),
             FaultKind::KillTask => {
-                return matches!(fault, RecordedFault::KillTask { task } if *task == self.text);
+                return matches!(fault, Fault::KillTask { task } if *task == self.text);
             }
         };
         let is_target = |place| matches!(place, Place::Host(host) if self.aims_at(host, objects));
@@ -143,7 +142,7 @@ impl FollowedStep {
     fn follow(&mut self, record: &FactRecord, objects: &ObjectIndex) {
         let is_due = record.time == self.plan.at;
         if is_due
-            && let Some(fault) = objects.fault(record)
+            && let Some(fault) = record.fact.fault()
             && self.plan.is_recorded_as(fault, objects)
         {
             self.faults.push((record.id, fault.hosts().len().max(1)));

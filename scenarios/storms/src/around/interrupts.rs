@@ -153,7 +153,7 @@ impl Base {
     /// The controllers of the scenario.
     #[must_use]
     pub fn controllers(&self) -> &[DeclaredController] {
-        DeclaredController::all(&self.scenario.setup)
+        self.scenario.controllers.as_slice()
     }
 
     /// When every controller has begun its [`RECOVERY_TICKS`] after the faults of a case. `elections` has the times at which managers

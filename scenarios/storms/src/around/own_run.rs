@@ -3,7 +3,6 @@ use std::ops::Range;
 
 use scenarios::runner::RunOutcome;
 use scenarios::zones;
-use sim_core::record::events::Faults;
 use sim_core::kernel::{SortIndirect, SimTime, SortedMap};
 use sim_core::metrics::keys;
 use sim_core::model::setup::SwarmPart;
@@ -37,11 +36,11 @@ fn absences(run: &RunOutcome) -> SortedMap<HostId, Absences> {
     let mut by_host = SortedMap::<HostId, Absences>::new();
     for (id, host) in setup.hosts.iter() {
         let Absences { down, inactive } = by_host.entry(id).or_default();
-        update_spans(down, SimTime::ZERO, setup.extensions().initial_state.down.contains(&id));
+        update_spans(down, SimTime::ZERO, setup.initial_state.down.contains(&id));
         update_spans(inactive, SimTime::ZERO, host.availability != Availability::Active);
     }
     for record in &run.recording.facts {
-        if let Some(fault) = census.fault(record) {
+        if let Some(fault) = record.fact.fault() {
             for host in fault.hosts().iter() {
                 update_spans(&mut by_host.entry(*host).or_default().down, record.time, !fault.is_repair());
             }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use sim_core::kernel::SimDuration;
 use sim_core::model::setup::Spread;
+use sim_core::model::setup::kubernetes::{Amount, Budget};
 
 use super::{Labels, Resources};
 use crate::ids::NodeId;
@@ -102,51 +103,9 @@ impl JobSpec {
     }
 }
 
-/// A number of pods.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Amount {
-    /// An absolute number of pods.
-    Pods(u64),
-    /// A percentage of the replicas.
-    Percent(u64),
-}
 
-impl Amount {
-    pub(crate) fn rounded_up(self, replicas: u64) -> u64 {
-        match self {
-            Amount::Pods(pods) => pods,
-            Amount::Percent(percent) => (replicas * percent).div_ceil(100),
-        }
-    }
 
-    pub(crate) fn rounded_down(self, replicas: u64) -> u64 {
-        match self {
-            Amount::Pods(pods) => pods,
-            Amount::Percent(percent) => replicas * percent / 100,
-        }
-    }
-}
 
-/// As in a manifest: `2` or `25%`.
-impl std::fmt::Display for Amount {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        match self {
-            Amount::Pods(pods) => write!(f, "{pods}"),
-            Amount::Percent(percent) => write!(f, "{percent}%"),
-        }
-    }
-}
-
-/// A PodDisruptionBudget.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Budget {
-    /// `minAvailable`.
-    MinAvailable(Amount),
-    /// `maxUnavailable`.
-    MaxUnavailable(Amount),
-}
 
 /// A port of a node that leads to one of a container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -18,8 +18,10 @@ impl CommandRun {
     /// Prints the containers of the host, or requests the output of one of them.
     pub(super) fn containers_answered(&mut self, containers: &[ContainerListing], now: SimTime) {
         let view = DisplayContext { seed: self.seed, now };
-        let Some(command) = self.command.clone() else { return self.prune(containers) };
-        if let DockerCommand::ContainerList { all, listing } = &*command {
+        let command = self.command.clone().expect("only docker commands ask for containers and logs");
+        if let DockerCommand::Local(_) = &*command {
+            self.prune(containers);
+        } else if let DockerCommand::ContainerList { all, listing } = &*command {
             self.print_containers(containers, Selection { all: *all, last: None }, listing, view);
         } else if let DockerCommand::Container(ContainerCommand::Latest { count, listing }) = &*command {
             self.print_containers(containers, Selection { all: true, last: Some(*count) }, listing, view);

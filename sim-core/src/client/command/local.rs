@@ -1,24 +1,13 @@
 //! Runs `docker run` and the other commands that only concern the client's own engine.
 use super::CommandRun;
-use crate::model::command::ExtendedCommand;
 use crate::model::standalone::LocalCommand;
 use crate::protocol::{ContainerListing, ContainerState, HostRequest, LocalAnswer};
+use crate::model::DockerCommand;
 
-const PRUNE_WARNING: &str =
+pub(super) const PRUNE_WARNING: &str =
     "WARNING! This will remove all stopped containers.\nAre you sure you want to continue? [y/N] y\n";
 
 impl CommandRun {
-    pub(super) fn start_local(&mut self, command: &LocalCommand) {
-        let ask = |command| HostRequest::Local(Box::new(command)).into();
-        if let LocalCommand::Start(names) = command {
-            self.waiting = names.iter().map(|name| ask(LocalCommand::Start(vec![name.clone()]))).collect();
-        } else if let LocalCommand::Prune { force } = command {
-            self.stdout.extend((!force).then_some(PRUNE_WARNING));
-            self.waiting = [HostRequest::Containers.into()].into();
-        } else {
-            self.waiting = [ask(command.clone())].into();
-        }
-    }
 
     /// Removes the containers that have no process.
     pub(super) fn prune(&mut self, containers: &[ContainerListing]) {
@@ -43,7 +32,7 @@ impl CommandRun {
 
     /// Prints the last lines of a command.
     pub(super) fn end_local(&mut self) {
-        if let Some(ExtendedCommand::Local(command)) = self.extended.as_deref()
+        if let Some(DockerCommand::Local(command)) = self.docker()
             && matches!(**command, LocalCommand::Prune { .. })
             && self.errors.is_empty()
         {

@@ -1,24 +1,13 @@
 //! Runs the commands of `docker volume`.
 use super::CommandRun;
 use crate::client::EngineError;
-use crate::client::volume::{asks, filtered, volume_json, volume_table};
-use crate::model::Volume;
-use crate::model::command::{ExtendedCommand, VolumeCommand};
+use crate::client::volume::{filtered, volume_json, volume_table};
+use crate::model::{Volume, DockerCommand};
+use crate::model::command::VolumeCommand;
 use crate::model::json::Json;
 use crate::volumes::VolumeError;
 
 impl CommandRun {
-    /// Starts a command of `docker volume`.
-    pub(super) fn start_volume(&mut self, volume: &VolumeCommand) {
-        self.waiting = asks(volume).into();
-        if let VolumeCommand::Prune { filters, force: false } = volume {
-            let which = if filters.iter().any(|(key, _)| key == "all") { "all" } else { "anonymous" };
-            self.stdout = format!(
-                "WARNING! This will remove {which} local volumes not used by at least one container.\n\
-                 Are you sure you want to continue? [y/N] y\n"
-            );
-        }
-    }
 
     /// Prints the volumes that a prune has removed. No bytes are simulated.
     pub(super) fn volumes_pruned(&mut self, names: Vec<String>) {
@@ -31,8 +20,8 @@ impl CommandRun {
 
     /// Prints the volumes of the host.
     pub(super) fn volumes_answered(&mut self, volumes: &[Volume]) {
-        let command = self.extended.clone();
-        let Some(ExtendedCommand::Volume(command)) = command.as_deref() else {
+        let command = self.command.clone();
+        let Some(DockerCommand::Volume(command)) = command.as_deref() else {
             unreachable!("only `docker volume` asks for volumes")
         };
         match command {

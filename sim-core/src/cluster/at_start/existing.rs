@@ -6,14 +6,10 @@ use crate::client::NodeIds;
 use crate::kernel::{SimTime, SortIndirect};
 use crate::manager::allocator::{AllocatorStep, Need, NewAllocator, write};
 use crate::manager::api::existing_spec;
-use crate::model::RunInput;
+use crate::model::{Setup, File, HostId, JobStatus, Meta, Network, NetworkSpec, NodeId, ObjectId, Service, ServiceSpec, Task, TaskState, TaskStatus, UpdateStatus};
 use crate::model::command::ServiceCreate;
 use crate::model::initial_state::InitialIngress;
 use crate::model::setup::{ExistingObjects, ExistingService, ExistingTask};
-use crate::model::{
-    File, HostId, JobStatus, Meta, Network, NetworkSpec, NodeId, ObjectId, Service, ServiceSpec, Task,
-    TaskState, TaskStatus, UpdateStatus,
-};
 use crate::protocol::Effects;
 use crate::store::{Store, Transaction};
 
@@ -22,7 +18,7 @@ const FORMER_SPEC: u64 = 0;
 const PRESENT_SPEC: u64 = 1;
 
 /// Adds the objects. Nodes are numbered in the order of `members`.
-pub(super) fn add(setup: &RunInput, members: &[HostId], seed: u64, store: &mut Store, effects: &mut Effects) {
+pub(super) fn add(setup: &Setup, members: &[HostId], seed: u64, store: &mut Store, effects: &mut Effects) {
     let existing = &setup.initial.existing;
     let networks = networks_in_allocation_order(setup);
     if *existing == ExistingObjects::default() && networks.is_empty() {
@@ -103,7 +99,7 @@ pub(super) fn add(setup: &RunInput, members: &[HostId], seed: u64, store: &mut S
 
 /// The existing networks and a custom ingress network. That comes first if it asks for a subnet, and otherwise last,
 /// so that it neither loses its subnet to another network nor takes one away.
-fn networks_in_allocation_order(setup: &RunInput) -> Vec<&NetworkSpec> {
+fn networks_in_allocation_order(setup: &Setup) -> Vec<&NetworkSpec> {
     let mut networks: Vec<&NetworkSpec> = setup.initial.existing.networks.iter().collect();
     if let InitialIngress::Custom(ingress) = &setup.initial_state.ingress {
         let index = if ingress.subnets.is_empty() { networks.len() } else { 0 };

@@ -5,7 +5,7 @@ use super::Finding;
 use crate::cluster::{Power, SimulatedCluster};
 use crate::kernel::SimDuration;
 use crate::model::setup::Need;
-use crate::model::{ExtendedFact, NeedFact, NeedReaction, TaskId};
+use crate::model::{Fact, NeedFact, NeedReaction, TaskId};
 use crate::protocol::{Effects, ProgramTimer};
 use crate::worker::{CheckResult, CheckSeries, HealthVerdict};
 
@@ -14,7 +14,7 @@ impl SimulatedCluster {
     pub(super) fn begin_checks(&mut self, task: TaskId, is_new: bool, effects: &mut Effects) {
         let program = self.program(task);
         let container = &program.task.spec.container;
-        if self.setup.program(&container.image).needs.is_empty() {
+        if self.setup.needs_of(&container.image).is_empty() {
             return;
         }
         let Some(checks) = CheckSeries::of(container, program.host, &self.setup, !is_new) else { return };
@@ -44,7 +44,7 @@ impl SimulatedCluster {
         }
         let image = &program.task.spec.container.image;
         let behaviour = &setup.images.profile(image, host).health;
-        let needs = &setup.program(image).needs.health;
+        let needs = &setup.needs_of(image).health;
         let program_result =
             checks.of_program(behaviour, age, program.start.working_since.map(|since| now.since(since)));
         effects.set_cause(program.started_by);
@@ -82,7 +82,7 @@ impl SimulatedCluster {
         let is_news = self.programs_mut().get_mut(task).last_check.replace(finding) != Some(finding);
         let Some((_, need, lack)) = missing else {
             if is_news {
-                effects.extended_fact(ExtendedFact::Need { event: NeedFact::MetInCheck { task } });
+                effects.fact(Fact::Need(NeedFact::MetInCheck { task }));
             }
             return CheckResult::Passes;
         };

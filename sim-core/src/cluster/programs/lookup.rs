@@ -6,10 +6,7 @@ use std::net::Ipv4Addr;
 use super::Visibility;
 use crate::cluster::{SimulatedCluster, View};
 use crate::model::setup::Need;
-use crate::model::{
-    Absence, ExtendedFact, FactId, Failure, HostId, MissingNeed, NeedFact, NeedReaction, NetworkId, Service,
-    ServiceId, Task, TaskId, TransportProtocol,
-};
+use crate::model::{Absence, Fact, FactId, Failure, HostId, MissingNeed, NeedFact, NeedReaction, NetworkId, Service, ServiceId, Task, TaskId, TransportProtocol};
 use crate::protocol::Effects;
 use crate::store::Store;
 use crate::traffic::ClusterView;
@@ -207,7 +204,7 @@ impl SimulatedCluster {
         let missing = MissingNeed { task, name, port, reason, provider, reaction, is_checked };
         let cause = because.filter(|_| reason == Absence::Unreachable).unwrap_or(effects.cause());
         effects.because(cause, |effects| {
-            effects.extended_fact(ExtendedFact::Need { event: NeedFact::Missing(missing) })
+            effects.fact(Fact::Need(NeedFact::Missing(missing)))
         });
     }
 }

@@ -7,7 +7,7 @@ use crate::kernel::queue::TimerId;
 use crate::kernel::{SimDuration, SimTime, StateDigest};
 use crate::model::setup::MemoryUse;
 use crate::model::spec::ContainerOptions;
-use crate::model::{ExtendedFact, FactId, HostId, MemoryShare, OomKill, OomScope, TaskId};
+use crate::model::{Fact, FactId, HostId, MemoryShare, OomKill, OomScope, TaskId};
 use crate::protocol::{ContainerChange, Effects, Event, ProgramTimer};
 
 /// The time from the start of a process until it has its initial memory.
@@ -119,7 +119,7 @@ impl Programs {
 
 impl SimulatedCluster {
     fn memory_use(&self, task: TaskId) -> MemoryUse {
-        self.setup.program(&self.program(task).task.spec.container.image).memory
+        self.setup.memory_of(&self.program(task).task.spec.container.image)
     }
 
     /// Schedules the first allocation of a program that uses memory.
@@ -196,7 +196,7 @@ impl SimulatedCluster {
         let lacking = usage.bytes_at(now).saturating_sub(bytes);
         let mut shares = Vec::new();
         for task in self.programs().on_host(host) {
-            let Some(memory) = self.program(task).memory else { continue };
+            let Some(memory) = self.memory_of(task) else { continue };
             let is_newcomer = newcomer.is_some_and(|newcomer| newcomer.task == task);
             let withheld = if is_newcomer { lacking } else { 0 };
             shares.push(MemoryShare { task, used_bytes: memory.bytes_at(now).saturating_sub(withheld) });
@@ -214,7 +214,7 @@ impl SimulatedCluster {
         let (program, is_child) = (self.program(task), self.memory_use(task).in_child);
         let (host, used_bytes) = (program.host, program.memory.unwrap_or_default().bytes_at(effects.now()));
         let kill = OomKill { task, host, scope, available_bytes, used_bytes, is_child };
-        effects.extended_fact(ExtendedFact::OutOfMemory { kill });
+        effects.fact(Fact::OutOfMemory(kill));
         let (now, agent) = (effects.now(), self.host(host).node.agent.as_ref());
         if let Some(log) = &mut effects.history.events
             && let Some(task) = agent.and_then(|agent| agent.executor.task_of_container(task))
@@ -235,6 +235,6 @@ fn record_spared(mut shares: Vec<MemoryShare>, victim: TaskId, effects: &mut Eff
     shares.retain(|share| share.task != victim);
     shares.sort_by_key(|share| std::cmp::Reverse(share.used_bytes));
     for share in shares.into_iter().take(MemoryShare::RECORDED_MAX) {
-        effects.extended_fact(ExtendedFact::MemoryInUse { share });
+        effects.fact(Fact::MemoryInUse(share));
     }
 }

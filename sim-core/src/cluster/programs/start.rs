@@ -5,7 +5,7 @@ use super::Finding;
 use crate::cluster::SimulatedCluster;
 use crate::kernel::{SimDuration, SimTime, StateDigest};
 use crate::model::setup::{ClientBehaviour, Need, StartNeed};
-use crate::model::{ExtendedFact, NeedFact, NeedReaction, TaskId};
+use crate::model::{Fact, NeedFact, NeedReaction, TaskId};
 use crate::protocol::{Effects, ProgramTimer};
 
 /// The time from a failed attempt to the end of a program that does not try again.
@@ -34,7 +34,7 @@ impl SimulatedCluster {
             return self.programs_mut().wake(task, exit, effects.now() + EXIT_TIME, effects);
         }
         let image = &container.image;
-        if is_new && !self.setup.program(image).needs.start.is_empty() {
+        if is_new && !self.setup.needs_of(image).start.is_empty() {
             self.traffic.set_listens_from(effects.now(), task, SimTime::FAR_FUTURE);
             return self.programs_mut().wake(task, ProgramTimer::Attempt(task), effects.now(), effects);
         }
@@ -51,7 +51,7 @@ impl SimulatedCluster {
         let profile = setup.images.profile(&container.image, program.host);
         let listens_at = now + profile.server.listens_after;
         // The engine knows the end of a program without needs in advance.
-        if !setup.program(&container.image).needs.start.is_empty() {
+        if !setup.needs_of(&container.image).start.is_empty() {
             if let Some(exit) = profile.exit.or_else(|| setup.images.natural_end(container)) {
                 self.programs_mut().wake(
                     task,
@@ -72,7 +72,7 @@ impl SimulatedCluster {
     /// Looks for the needs that the program has not found yet.
     pub(super) fn attempt_start(&mut self, task: TaskId, effects: &mut Effects) {
         let (setup, program, now) = (Arc::clone(&self.setup), self.program(task), effects.now());
-        let needs = &setup.program(&program.task.spec.container.image).needs.start;
+        let needs = &setup.needs_of(&program.task.spec.container.image).start;
         let (started, found) = (program.started, program.start.found);
         effects.set_cause(program.started_by);
         for (position, wanted) in needs.iter().enumerate().skip(found) {
@@ -103,7 +103,7 @@ impl SimulatedCluster {
             return self.programs_mut().wake(task, timer, failed_at + pause, effects);
         }
         effects
-            .extended_fact(ExtendedFact::Need { event: NeedFact::Met { task, waited: now.since(started) } });
+            .fact(Fact::Need(NeedFact::Met { task, waited: now.since(started) }));
         self.begin_work(task, effects);
     }
 }

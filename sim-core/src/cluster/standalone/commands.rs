@@ -286,7 +286,7 @@ impl SimulatedCluster {
             backoff: SimDuration::ZERO,
         };
         let (task, mounts) = (super::details::as_task(&container), &container.spec.task.container.mounts);
-        let of_image = self.setup.program(&task.spec.container.image).data.as_ref();
+        let of_image = self.setup.data_or_variables_of(&task.spec.container.image);
         if !mounts.is_empty() || of_image.is_some_and(|data| !data.volumes.is_empty()) {
             let site = VolumeSite { setup: &self.setup, host, seed: self.seed, now: effects.now() };
             effects.change_volumes(|volumes| volumes.create_container(&task, mounts, &String::new, site));

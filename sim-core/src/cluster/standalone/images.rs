@@ -11,7 +11,7 @@ use crate::model::setup::by_image::{has_image_key, image_key};
 use crate::model::setup::{HostImage, OwnImages, PullRefusal, image_name, tagged};
 use crate::model::spec::{MountKind, hex_id, with_digest};
 use crate::model::standalone::ImageCommand;
-use crate::model::{FaultKind, HostId, TaskId, TransportProtocol};
+use crate::model::{Fault, HostId, TaskId, TransportProtocol};
 use crate::protocol::{ContainerListing, ContainerState, Effects, LocalAnswer};
 use crate::worker::pull_error;
 
@@ -317,7 +317,7 @@ impl SimulatedCluster {
         } else if image.id == usual_id(name) || image.digest == Some(answer.digest) {
             answer.digest
         } else {
-            Arc::make_mut(&mut effects.registries).apply(&FaultKind::Push { image: name.to_owned() });
+            Arc::make_mut(&mut effects.registries).apply(&Fault::Push { image: name.to_owned() });
             answer.digest + 1
         };
         put(host, HostImage { digest: Some(digest), ..image }, effects);

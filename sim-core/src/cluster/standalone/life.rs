@@ -2,19 +2,16 @@
 use shell::is_shell;
 
 use super::{SimulatedCluster, wake_at};
-use crate::client::programs::{
-    asks_for_version, executes_flag, flag_as_program, lacks_bash, lacks_stop_handler,
-};
+use crate::client::programs::{asks_for_version, executes_flag, flag_as_program, lacks_bash, lacks_stop_handler};
 use crate::client::{EngineError, exposed_ports};
 use crate::kernel::{SimDuration, SimTime};
-use crate::model::TransportProtocol;
+use crate::model::{TransportProtocol, Fact, HostId, TaskId};
 use crate::model::details::ErrorKind;
 use crate::model::fact::{StandaloneEvent, StandaloneFact};
 use crate::model::program::end::AT_ONCE;
 use crate::model::setup::{Exit, ImageProfile};
 use crate::model::spec::ContainerOptions;
 use crate::model::standalone::{Phase, PowerLoss, Standalone};
-use crate::model::{ExtendedFact, HostId, TaskId};
 use crate::protocol::{ContainerChange, Effects};
 
 /// The exit code of a process that is killed.
@@ -107,7 +104,7 @@ impl SimulatedCluster {
     fn own_end(&self, id: TaskId, effects: &Effects) -> Option<Exit> {
         let container = self.standalone(id);
         let spec = &container.spec.task.container;
-        let data = self.setup.program(&spec.image).data.as_ref();
+        let data = self.setup.data_or_variables_of(&spec.image);
         let lacks_variable = data.filter(|data| data.missing_variable(spec).is_some());
         // It needs the variable only to create its data, which another container may have left in a volume.
         let has_data =
@@ -348,7 +345,7 @@ impl SimulatedCluster {
             event,
             restarts,
         };
-        effects.extended_fact(ExtendedFact::Standalone(fact));
+        effects.fact(Fact::Standalone(fact));
     }
 
     pub(super) fn log_standalone(&self, id: TaskId, change: ContainerChange, effects: &mut Effects) {

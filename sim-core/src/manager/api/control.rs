@@ -92,7 +92,7 @@ impl ControlLoop for ControlApi {
 
     fn request(&mut self, reply: ReplyTo, _from: HostId, request: Request, context: &mut Context<'_>) {
         let Request::Api(call) = request else { unreachable!("{request:?} is not an API request") };
-        let ApiCall { request, based_on, extended } = *call;
+        let ApiCall { request, based_on } = *call;
         let request = match request {
             ApiRequest::Read(request) => {
                 return answer(Some(reply), read(&request, context.store, &self.api_context), context);
@@ -100,7 +100,7 @@ impl ControlLoop for ControlApi {
             ApiRequest::Write(request) => request,
         };
         let (added, brings_credentials) = (added_variables(&request), brings_credentials(&request));
-        let mut prepared = prepare(request, based_on, extended.as_deref(), context.store, &self.api_context);
+        let mut prepared = prepare(request, based_on, context.store, &self.api_context);
         if let Ok(Prepared::Write(
             PreparedWrite::CreateService(spec) | PreparedWrite::UpdateService { spec, .. },
         )) = &mut prepared
@@ -146,7 +146,7 @@ impl ControlLoop for ControlApi {
 /// Answers for a manager that already leads the Raft cluster but has not started its loops yet. It reads and
 /// validates as usual but cannot write (spec control-plane 3.2, 4).
 pub(crate) fn answer_while_starting(
-    ApiCall { request, based_on, extended }: ApiCall,
+    ApiCall { request, based_on }: ApiCall,
     store: &mut Store,
     members: MemberList,
     seed: u64,
@@ -157,7 +157,7 @@ pub(crate) fn answer_while_starting(
     let write = match request {
         ApiRequest::Read(request) => return read(&request, store, &api_context),
         ApiRequest::Write(request) => {
-            match prepare(request, based_on, extended.as_deref(), store, &api_context)? {
+            match prepare(request, based_on, store, &api_context)? {
                 Prepared::Done(response) => return Ok(response),
                 Prepared::Write(write) => write,
             }

@@ -14,13 +14,10 @@ use super::name::generated_name;
 use super::services::{check_changed_service, check_new_service};
 use super::swarm::{changed_cluster_spec, updated_cluster, zero_spec};
 use crate::kernel::SortIndirect;
-use crate::model::command::{self, ExtendedCommand, NetworkReference, NodeChange, ServiceCreate, SpecChange};
+use crate::model::command::{self, NetworkReference, NodeChange, ServiceCreate, SpecChange};
 use crate::model::image::ImageReference;
 use crate::model::spec::NetworkAttachmentConfig;
-use crate::model::{
-    Cluster, ClusterSpec, ContainerSpec, FileId, FileKind, FileSpec, NetworkId, NetworkSpec, NodeId,
-    NodeRole, NodeSpec, Service, ServiceId, ServiceSpec, TaskSpec,
-};
+use crate::model::{Cluster, ClusterSpec, ContainerSpec, FileId, FileKind, FileSpec, NetworkId, NetworkSpec, NodeId, NodeRole, NodeSpec, Service, ServiceId, ServiceSpec, TaskSpec};
 use crate::protocol::{ApiError, ApiResponse, ApiWrite, NodeQuery, ObjectKind, ReadVersion};
 use crate::store::Store;
 
@@ -60,7 +57,6 @@ pub(crate) enum PreparedWrite {
 pub(super) fn prepare(
     request: ApiWrite,
     based_on: Option<ReadVersion>,
-    extended: Option<&ExtendedCommand>,
     store: &Store,
     api_context: &ApiContext,
 ) -> Result<Prepared, ApiError> {
@@ -90,11 +86,12 @@ pub(super) fn prepare(
         }
         ApiWrite::UpdateNode { node, change } => {
             let node = find_node(store, &node, seed)?;
-            let spec = match extended {
-                Some(ExtendedCommand::UpdateNode { spec, .. }) => spec.clone(),
-                Some(_) | None => changed_node_spec(&node.spec, &change)?,
-            };
+            let spec = changed_node_spec(&node.spec, &change)?;
             PreparedWrite::UpdateNode { node: node.id, version: node.meta.version, spec }
+        }
+        ApiWrite::ReplaceNode { node, spec } => {
+            let node = find_node(store, &node, seed)?;
+            PreparedWrite::UpdateNode { node: node.id, version: node.meta.version, spec: *spec }
         }
         ApiWrite::SetNodeRole { node, role } => return with_role(&node, role, store, seed),
         ApiWrite::RemoveNode { node, force } => {
@@ -117,18 +114,15 @@ pub(super) fn prepare(
         }
         ApiWrite::UpdateSwarm(change) => {
             let cluster = stored_cluster(store)?;
-            match extended {
-                Some(ExtendedCommand::InitSwarm { settings, .. }) => {
-                    PreparedWrite::ReplaceCluster(updated_cluster(cluster, &cluster.spec, settings)?)
-                }
-                Some(ExtendedCommand::UpdateSwarm(update)) => {
-                    PreparedWrite::ReplaceCluster(updated_cluster(cluster, &zero_spec(), update)?)
-                }
-                Some(_) | None => {
-                    let spec = changed_cluster_spec(&cluster.spec, &change)?;
-                    PreparedWrite::UpdateSwarm { version: cluster.meta.version, spec }
-                }
-            }
+            let spec = changed_cluster_spec(&cluster.spec, &change)?;
+            PreparedWrite::UpdateSwarm { version: cluster.meta.version, spec }
+        }
+        ApiWrite::ConfigureSwarm(settings) => {
+            let cluster = stored_cluster(store)?;
+            PreparedWrite::ReplaceCluster(updated_cluster(cluster, &cluster.spec, &settings)?)
+        }
+        ApiWrite::ReplaceSwarm(update) => {
+            PreparedWrite::ReplaceCluster(updated_cluster(stored_cluster(store)?, &zero_spec(), &update)?)
         }
         ApiWrite::RotateJoinToken(role) => {
             PreparedWrite::RotateJoinToken { version: stored_cluster(store)?.meta.version, role }

@@ -3,9 +3,10 @@ use std::sync::Arc;
 
 use crate::kernel::SimDuration;
 use crate::model::command::{SwarmChange, SwarmUpdate};
-use crate::model::{Cluster, ClusterSpec, HEARTBEAT_EPSILON, NodeRole, RaftConfig, SwarmExtras};
+use crate::model::{Cluster, ClusterSpec, HEARTBEAT_EPSILON, NodeRole, RaftConfig};
 use crate::protocol::{ApiError, SpecError, VALIDITY_MIN};
 use crate::store::Transaction;
+use crate::model::spec::Driver;
 
 /// The heartbeat period that stands for those that are too short to be simulated.
 const SHORT_HEARTBEAT_PERIOD: SimDuration = SimDuration::from_secs(1);
@@ -29,7 +30,7 @@ pub(super) fn changed_cluster_spec(
     } = change;
     if let Some(period) = heartbeat_period {
         spec.heartbeat_period = *period;
-        SwarmExtras { short_heartbeat_period: None, ..SwarmExtras::of(&spec) }.store_in(&mut spec);
+        spec.short_heartbeat_period = None;
     }
     if let Some(validity) = certificate_validity {
         spec.certificate_validity = *validity;
@@ -51,16 +52,15 @@ pub(super) fn changed_cluster_spec(
 
 /// The spec of an update that sets nothing.
 pub(super) fn zero_spec() -> ClusterSpec {
-    let mut spec = ClusterSpec {
+    ClusterSpec {
         heartbeat_period: SimDuration::ZERO,
         task_history_retention_limit: 0,
         raft: RaftConfig { snapshot_interval: 0, log_entries_for_slow_followers: 0 },
         certificate_validity: SimDuration::ZERO,
-        default_log_driver: None,
-        auto_lock: false,
-    };
-    SwarmExtras { election_tick: 0, heartbeat_tick: 0, ..SwarmExtras::default() }.store_in(&mut spec);
-    spec
+        election_tick: 0,
+        heartbeat_tick: 0,
+        ..ClusterSpec::default()
+    }
 }
 
 /// The cluster object after a request of the Engine API, whose settings are laid over `base`. A new root certificate is
@@ -74,34 +74,36 @@ pub(super) fn updated_cluster(
     update: &SwarmUpdate,
 ) -> Result<Cluster, ApiError> {
     let mut spec = changed_cluster_spec(base, &update.change)?;
-    let (before, mut extras) = (SwarmExtras::of(&stored.spec), SwarmExtras::of(&spec));
+    let before = &stored.spec;
     for (setting, wanted) in [
         (&mut spec.raft.log_entries_for_slow_followers, update.log_entries_for_slow_followers),
-        (&mut extras.keep_old_snapshots, update.keep_old_snapshots),
-        (&mut extras.election_tick, update.election_tick),
-        (&mut extras.heartbeat_tick, update.heartbeat_tick),
-        (&mut extras.force_rotate, update.force_rotate),
+        (&mut spec.keep_old_snapshots, update.keep_old_snapshots),
+        (&mut spec.election_tick, update.election_tick),
+        (&mut spec.heartbeat_tick, update.heartbeat_tick),
+        (&mut spec.force_rotate, update.force_rotate),
     ] {
         *setting = wanted.unwrap_or(*setting);
     }
     if !update.labels.is_empty() {
-        extras.labels.clone_from(&update.labels);
+        spec.labels.clone_from(&update.labels);
     }
-    extras.external_cas.extend_from_slice(&update.external_cas);
+    spec.external_cas.extend_from_slice(&update.external_cas);
     if !spec.heartbeat_period.is_zero() && spec.heartbeat_period <= HEARTBEAT_EPSILON {
-        extras.short_heartbeat_period =
+        spec.short_heartbeat_period =
             Some(std::mem::replace(&mut spec.heartbeat_period, SHORT_HEARTBEAT_PERIOD));
     }
-    extras.root = match &update.root {
+    spec.root = match &update.root {
         Some(root) => root.clone(),
-        None if extras.force_rotate != before.force_rotate => before.root.successor(stored.meta.version),
+        None if spec.force_rotate != before.force_rotate => before.root.successor(stored.meta.version),
         None => before.root.clone(),
     };
-    extras.store_with(update.log_driver.clone().or(spec.log_driver()), &mut spec);
+    if let Some(driver) = &update.log_driver {
+        spec.default_log_driver = (*driver != Driver::default()).then(|| driver.clone());
+    }
 
     let mut cluster = stored.clone();
     for role in [NodeRole::Worker, NodeRole::Manager] {
-        if update.rotated_tokens.contains(&role) || extras.root != before.root {
+        if update.rotated_tokens.contains(&role) || spec.root != before.root {
             cluster.rotate_join_token(role);
         }
     }

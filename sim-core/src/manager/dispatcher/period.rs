@@ -2,15 +2,14 @@
 use std::sync::Arc;
 
 use crate::kernel::{SimDuration, StateDigest, Stream};
-use crate::model::RunInput;
-use crate::model::{HostId, IdMap};
+use crate::model::{Setup, HostId, IdMap};
 
 /// Chooses heartbeat periods, with one random stream per host. A stream outlives leaderships and is created
 /// on first use.
 #[derive(Clone, Debug, StateDigest)]
 pub(crate) struct HeartbeatPeriods {
     #[digest(skip = "constant during a run")]
-    pub(super) setup: Arc<RunInput>,
+    pub(super) setup: Arc<Setup>,
     #[digest(skip = "constant during a run")]
     pub(super) seed: u64,
     #[digest(skip = "constant during a run")]
@@ -32,7 +31,7 @@ pub(crate) struct HeartbeatAtStart {
 
 impl HeartbeatPeriods {
     /// The periods that the manager on this host sends to agents.
-    pub(crate) fn new(setup: Arc<RunInput>, seed: u64, manager: HostId, epsilon: SimDuration) -> Self {
+    pub(crate) fn new(setup: Arc<Setup>, seed: u64, manager: HostId, epsilon: SimDuration) -> Self {
         let period = setup.settings.cluster.heartbeat_period;
         HeartbeatPeriods { setup, seed, manager, period, epsilon, streams: IdMap::new() }
     }
@@ -116,7 +115,7 @@ mod tests {
             setup.hosts.insert(HostId(id as u32), host);
         }
         setup.settings.cluster.heartbeat_period = SimDuration::from_millis(period_ms);
-        HeartbeatPeriods::new(RunInput::shared(setup), seed, HostId(0), SimDuration::from_millis(epsilon_ms))
+        HeartbeatPeriods::new(Arc::new(setup), seed, HostId(0), SimDuration::from_millis(epsilon_ms))
     }
 
     #[test]

@@ -10,8 +10,7 @@ use crate::manager::reaper::Reaper;
 use crate::manager::role_manager::RoleManager;
 use crate::manager::scheduler::Scheduler;
 use crate::manager::tie_breaker::TieBreaker;
-use crate::model::RunInput;
-use crate::model::Sabotage;
+use crate::model::{Setup, Sabotage};
 use crate::model::setup::{PlacementStrategy, Ties};
 use crate::protocol::LoopKind;
 
@@ -41,7 +40,7 @@ pub struct LoopSettings {
 
 impl LoopSettings {
     /// The settings of a run, for the manager on the host with this name.
-    pub(crate) fn of(setup: &RunInput, seed: u64, manager: &str) -> Self {
+    pub(crate) fn of(setup: &Setup, seed: u64, manager: &str) -> Self {
         LoopSettings {
             seed,
             seeded_ties: setup.settings.ties == Ties::Seeded,

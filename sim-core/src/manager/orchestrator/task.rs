@@ -24,7 +24,7 @@ impl NewTask {
     pub(crate) fn build(&self, id: TaskId, cluster: Option<&Cluster>, now: SimTime) -> Task {
         let NewTask { service, slot, node, iteration } = self;
         let spec = &service.spec;
-        let cluster_default = || cluster.and_then(|cluster| cluster.spec.log_driver());
+        let cluster_default = || cluster.and_then(|cluster| cluster.spec.default_log_driver.clone());
         let endpoint = Endpoint { spec: spec.endpoint.clone().unwrap_or_default(), ..Endpoint::default() };
         Task {
             service: Some(service.id),

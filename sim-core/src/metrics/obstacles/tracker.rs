@@ -11,9 +11,7 @@ use crate::metrics::availability::AvailabilityTracker;
 use crate::model::fact::{DataEvent, MissingNeed, NeedReaction, OomKill};
 use crate::model::notice::Notice;
 use crate::model::obstacle::Obstacle;
-use crate::model::{
-    ContainerEvent, Event, EventRecord, Fact, FactId, HostId, IdMap, NeedFact, ServiceId, TaskId, TaskState,
-};
+use crate::model::{ContainerEvent, Fact, FactRecord, FactId, HostId, IdMap, NeedFact, ServiceId, TaskId, TaskState};
 
 /// The record of obstacles while it is written.
 #[derive(Clone, Debug, Default)]
@@ -124,54 +122,43 @@ impl ObstacleTracker {
     /// Processes an event that the index knows already, and `availability` does not know yet.
     pub(in crate::metrics) fn event(
         &mut self,
-        record: &EventRecord<'_>,
+        record: &FactRecord,
         context: MetricContext<'_>,
         availability: &AvailabilityTracker,
     ) {
         let now = record.time;
-        match record.fact {
-            Event::Core(fact) => {
-                self.latest_fact = Some(record.id);
-                self.fact(record, fact, context, availability);
-            }
-            Event::Fault(_) => {
+        match &record.fact {
+            Fact::Fault { .. } => {
                 self.latest_fact = Some(record.id);
                 self.changes(now).cluster = true;
             }
-            Event::Need(&NeedFact::Missing(MissingNeed { task, provider, reason, reaction, .. })) => {
+            &Fact::Need(NeedFact::Missing(MissingNeed { task, provider, reason, reaction, .. })) => {
                 let notes = self.notes(task, now);
                 notes.need = Some(Obstacle::NeededService { provider, reason, reaction });
                 if matches!(reaction, NeedReaction::Exits | NeedReaction::GivesUp) {
                     notes.failure = notes.need;
                 }
             }
-            Event::Need(met) => self.notes(met.task(), now).need = None,
-            Event::OutOfMemory(&OomKill { task, scope, host, available_bytes, is_child: false, .. }) => {
+            Fact::Need(met) => self.notes(met.task(), now).need = None,
+            &Fact::OutOfMemory(OomKill { task, scope, host, available_bytes, is_child: false, .. }) => {
                 self.notes(task, now).failure = Some(Obstacle::OutOfMemory { scope, host, available_bytes });
             }
-            Event::Data(data) if data.event.ends_the_program() => {
+            Fact::Data(data) if data.event.ends_the_program() => {
                 let is_locked = matches!(data.event, DataEvent::SecondWriter { .. });
                 self.notes(data.task, now).failure = Some(Obstacle::UnusableData { is_locked });
             }
-            Event::Note(_)
-            | Event::DiskNotFull { .. }
-            | Event::NoSpace { .. }
-            | Event::LogTorn { .. }
-            | Event::LogRepaired { .. }
-            | Event::TokenExpired { .. }
-            | Event::DataPathPort { .. }
-            | Event::Proxy(_)
-            | Event::OutOfMemory(_)
-            | Event::MemoryInUse(_)
-            | Event::Standalone(_)
-            | Event::Data(_) => {}
+            other if other.is_detail() || matches!(other, Fact::Note { .. }) => {}
+            fact => {
+                self.latest_fact = Some(record.id);
+                self.fact(record, fact, context, availability);
+            }
         }
     }
 
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no wait")]
     fn fact(
         &mut self,
-        record: &EventRecord<'_>,
+        record: &FactRecord,
         fact: &Fact,
         context: MetricContext<'_>,
         availability: &AvailabilityTracker,
@@ -249,7 +236,7 @@ impl ObstacleTracker {
 
     fn container_event(
         &mut self,
-        record: &EventRecord<'_>,
+        record: &FactRecord,
         id: TaskId,
         event: ContainerEvent,
         context: MetricContext<'_>,

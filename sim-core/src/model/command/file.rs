@@ -7,6 +7,8 @@ use crate::model::{FileKind, FileSpec};
 pub enum FileCommand {
     /// `create`.
     Create(Box<FileSpec>),
+    /// `POST /secrets/ID/update` or `POST /configs/ID/update`: the spec for the file of this name. It may lack the content.
+    Replace(Box<FileSpec>),
     /// `ls`.
     List(FileKind, Listing),
     /// `rm`.

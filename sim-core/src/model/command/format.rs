@@ -1,33 +1,26 @@
 //! The value of `--format`.
 use std::fmt;
+use std::sync::Arc;
 
-use crate::model::go_template::{self, Dialect, ParseError, Problem, Program};
+use crate::model::go_template::{self, Dialect, ParseError, Problem, Program, Branch, Function, Node, Operand, Pipeline, Term};
+use crate::model::json::Json;
 
 /// A template, such as `{{.Name}}: {{json .Labels}}`.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Default)]
 pub struct Template {
-    /// Its parts, in order. A template with conditions, pipes or the like has parts that only the simulator can interpret.
-    pub parts: Vec<TemplatePart>,
+    text: String,
+    program: Arc<Program>,
 }
 
-/// A part of a template.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum TemplatePart {
-    /// Text that is printed as it is.
-    Text(String),
-    /// `{{.Field}}`.
-    Value(FieldPath),
-    /// `{{println .Field}}`: the value and a line break.
-    Line(FieldPath),
-    /// `{{json .Field}}`.
-    Json(FieldPath),
-    /// `{{range .Field}}...{{end}}`.
-    Each {
-        /// The list.
-        list: FieldPath,
-        /// What is printed for each item.
-        body: Template,
-    },
+/// What a template does with a field of its object.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FieldUse {
+    /// `{{.Field}}` or `{{println .Field}}`.
+    Printed,
+    /// `{{range .Field}}`.
+    Iterated,
+    /// Anything else. In a template with conditions, pipes or variables, only a run can tell.
+    Other,
 }
 
 /// The names behind the dots of `.Spec.Name`. Without any, it means the whole object.
@@ -35,8 +28,6 @@ pub enum TemplatePart {
 pub struct FieldPath {
     /// The names.
     pub names: Vec<String>,
-    /// Where docker says that an error is, in bytes from the beginning of the template.
-    pub at: usize,
 }
 
 /// The format of a list.
@@ -101,18 +92,70 @@ impl Template {
     /// Parses a template.
     pub fn parse(text: &str) -> Result<Self, TemplateError> {
         let program = Program::parse(text, Dialect::Client).map_err(explained)?;
-        Ok(Template::of_program(&program, text))
+        Ok(Template { text: text.to_owned(), program: Arc::new(program) })
+    }
+
+    pub(crate) fn program(&self) -> &Program {
+        &self.program
     }
 
     /// The fields of the object itself to which the template refers, not those of its lists.
-    pub fn fields(&self) -> impl Iterator<Item = &FieldPath> {
-        self.parts.iter().filter_map(|part| match part {
-            TemplatePart::Text(_) => None,
-            TemplatePart::Json(path) if path.is_mark() => None,
-            TemplatePart::Value(path) | TemplatePart::Line(path) | TemplatePart::Json(path) => Some(path),
-            TemplatePart::Each { list, .. } => Some(list),
+    #[must_use]
+    pub fn fields(&self) -> Vec<(FieldPath, FieldUse)> {
+        plain_fields(&self.program.nodes).unwrap_or_else(|| {
+            self.program.fields_of_object().into_iter().map(|operand| (path_of(operand), FieldUse::Other)).collect()
         })
     }
+}
+
+impl PartialEq for Template {
+    fn eq(&self, other: &Self) -> bool {
+        self.text == other.text
+    }
+}
+
+impl Eq for Template {}
+
+impl fmt::Debug for Template {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_tuple("Template").field(&self.text).finish()
+    }
+}
+
+/// The fields of a template that only prints and iterates. None for any other.
+fn plain_fields(nodes: &[Node]) -> Option<Vec<(FieldPath, FieldUse)>> {
+    let mut fields = Vec::new();
+    for node in nodes {
+        let (field, usage) = match node {
+            Node::Text(_) => continue,
+            Node::Action(pipeline) => match only_command(pipeline)? {
+                [Operand { term: Term::Constant(Json::Text(_)), .. }] => continue,
+                [field] | [Operand { term: Term::Function(Function::Println), .. }, field] => (field, FieldUse::Printed),
+                [Operand { term: Term::Function(Function::Json), .. }, field] => (field, FieldUse::Other),
+                _ => return None,
+            },
+            Node::Range(Branch { pipeline, body, otherwise }) => match only_command(pipeline)? {
+                [list] if otherwise.is_empty() && plain_fields(body).is_some() => (list, FieldUse::Iterated),
+                _ => return None,
+            },
+            Node::If(_) | Node::With(_) | Node::Break | Node::Continue => return None,
+        };
+        if !matches!(field.term, Term::Dot) {
+            return None;
+        }
+        fields.push((path_of(field), usage));
+    }
+    Some(fields)
+}
+
+/// The command of a pipeline that has no other one, and no variables.
+fn only_command(pipeline: &Pipeline) -> Option<&[Operand]> {
+    let [command] = &pipeline.commands[..] else { return None };
+    pipeline.variables.is_empty().then_some(command)
+}
+
+fn path_of(operand: &Operand) -> FieldPath {
+    FieldPath { names: operand.fields.clone() }
 }
 
 /// The error of the parser, with a hint where there is one.
@@ -165,30 +208,16 @@ impl fmt::Display for FieldPath {
 mod tests {
     use super::*;
 
-    fn parts(text: &str) -> Vec<TemplatePart> {
-        Template::parse(text).expect("a good template").parts
-    }
-
-    fn field(names: &[&str], at: usize) -> FieldPath {
-        FieldPath { names: names.iter().map(|name| (*name).to_owned()).collect(), at }
+    fn fields(text: &str) -> Vec<String> {
+        let fields = Template::parse(text).expect("a good template").fields();
+        fields.iter().map(|(path, usage)| format!("{path} {usage:?}")).collect()
     }
 
     #[test]
-    fn templates_are_split_into_text_and_fields() {
-        assert_eq!(
-            parts("a {{.B}}{{ json .C.D }}"),
-            [
-                TemplatePart::Text("a ".to_owned()),
-                TemplatePart::Value(field(&["B"], 4)),
-                TemplatePart::Json(field(&["C", "D"], 18)),
-            ]
-        );
-        let body =
-            Template { parts: vec![TemplatePart::Value(field(&[], 14)), TemplatePart::Text(" ".to_owned())] };
-        assert_eq!(parts("{{range .A}}{{.}} {{end}}"), [TemplatePart::Each { list: field(&["A"], 8), body }]);
-        assert_eq!(parts("a {{- .B -}} c").len(), 3);
-        assert_eq!(parts("a {{- .B -}} c")[0], TemplatePart::Text("a".to_owned()));
-        assert_eq!(parts("a {{- .B -}} c")[2], TemplatePart::Text("c".to_owned()));
+    fn a_plain_template_knows_what_it_does_with_its_fields() {
+        assert_eq!(fields("a {{.B}}{{ json .C.D }}"), [".B Printed", ".C.D Other"]);
+        assert_eq!(fields("{{range .A}}{{.}} {{end}}"), [".A Iterated"]);
+        assert_eq!(fields("a {{- println . -}} c"), [". Printed"]);
     }
 
     #[test]
@@ -202,10 +231,8 @@ mod tests {
 
     #[test]
     fn any_template_knows_the_fields_of_its_object() {
-        let template = Template::parse("{{if .A}}{{range $k, $v := .B.C}}{{.D}}{{len $.E}}{{end}}{{end}}");
-        let fields: Vec<String> =
-            template.expect("a good template").fields().map(FieldPath::to_string).collect();
-        assert_eq!(fields, [".A", ".B.C", ".E"]);
+        let template = "{{if .A}}{{range $k, $v := .B.C}}{{.D}}{{len $.E}}{{end}}{{end}}";
+        assert_eq!(fields(template), [".A Other", ".B.C Other", ".E Other"]);
     }
 
     #[test]

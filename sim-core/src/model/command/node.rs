@@ -1,6 +1,6 @@
 //! Commands of `docker node`.
 use super::{InspectFormat, LabelChange, Listing};
-use crate::model::{Availability, NodeRole};
+use crate::model::{Availability, NodeRole, NodeSpec};
 
 /// A command of `docker node`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -8,6 +8,8 @@ use crate::model::{Availability, NodeRole};
 pub enum NodeCommand {
     /// `update`.
     Update { node: NodeReference, change: NodeChange },
+    /// `POST /nodes/ID/update`: the whole spec of the node.
+    Replace { node: NodeReference, spec: NodeSpec },
     /// `ls`.
     List(Listing),
     /// `ps`.

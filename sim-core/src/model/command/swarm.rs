@@ -1,6 +1,8 @@
 //! Commands of `docker swarm`.
 use crate::kernel::SimDuration;
-use crate::model::{Availability, HostId, NodeRole};
+use crate::model::{Availability, HostId, NodeRole, ExternalCa, Labels, RootCertificate};
+use crate::model::spec::Driver;
+use crate::model::setup::SwarmNetworking;
 
 /// A command of `docker swarm`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,6 +19,10 @@ pub enum SwarmCommand {
         force_new_cluster: bool,
         /// Settings of the new swarm that differ from the default.
         change: SwarmChange,
+        /// The flags for networks, if there are any.
+        networking: Option<SwarmNetworking>,
+        /// The settings of `POST /swarm/init`, which the engine writes next. What they lack stays as it is.
+        settings: Option<Box<SwarmUpdate>>,
     },
     /// `join`.
     Join {
@@ -38,6 +44,8 @@ pub enum SwarmCommand {
     },
     /// `update`.
     Update(SwarmChange),
+    /// `POST /swarm/update`: the whole spec of the swarm. What it lacks becomes zero.
+    Replace(Box<SwarmUpdate>),
     /// `unlock-key`.
     UnlockKey {
         /// `--rotate`: create a new key first.
@@ -147,4 +155,33 @@ pub enum UnlockKey {
     Previous,
     /// The text as written.
     Text(String),
+}
+
+/// The settings of a swarm in a request of the Engine API. `None` and empty values stand for absent ones.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SwarmUpdate {
+    /// The settings that `docker swarm update` has flags for.
+    pub change: SwarmChange,
+    /// The labels of the swarm.
+    pub labels: Labels,
+    /// Log entries kept behind a snapshot.
+    pub log_entries_for_slow_followers: Option<u64>,
+    /// Snapshots kept besides the current one.
+    pub keep_old_snapshots: Option<u64>,
+    /// The election timeout, in ticks.
+    pub election_tick: Option<u64>,
+    /// The time between two heartbeats of Raft, in ticks.
+    pub heartbeat_tick: Option<u64>,
+    /// The log driver of tasks that specify none.
+    pub log_driver: Option<Driver>,
+    /// Authorities outside the swarm.
+    pub external_cas: Vec<ExternalCa>,
+    /// A counter whose every change replaces the root certificate.
+    pub force_rotate: Option<u64>,
+    /// The root certificate that the swarm is to have.
+    pub root: Option<RootCertificate>,
+    /// The roles that get a new join token.
+    pub rotated_tokens: Vec<NodeRole>,
+    /// True if locked managers get a new unlock key.
+    pub rotates_unlock_key: bool,
 }

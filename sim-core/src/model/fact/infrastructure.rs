@@ -1,21 +1,14 @@
 //! Facts about what a swarm depends on: disks, firewalls and the credentials of registries.
-use std::sync::Arc;
 
-use super::{FactPart, FactValue, FactVisitor};
-use crate::kernel::{SimTime, StateDigest};
-use crate::model::{ExtendedFault, HostId, TaskId};
+use super::FactPart;
+use crate::kernel::SimTime;
+use crate::model::{HostId, TaskId};
 
 /// Something that happened to a disk, a firewall or registry credentials.
-#[derive(Clone, Debug, PartialEq, Eq, FactPart, StateDigest)]
-#[digest(tag = self.word())]
+#[derive(Clone, Debug, PartialEq, Eq, FactPart)]
 #[non_exhaustive]
 #[expect(missing_docs, reason = "most fields explain themselves")]
 pub enum InfrastructureEvent {
-    /// A fault or a repair was applied. Its cause is the note that stands for it.
-    Fault {
-        #[digest(debug)]
-        fault: Arc<ExtendedFault>,
-    },
     /// A disk that was to be freed was not full.
     DiskNotFull { host: HostId },
     /// A task could not be prepared or started, because the disk is full. Its cause is that fault.
@@ -34,8 +27,3 @@ pub enum InfrastructureEvent {
     DataPathPort { host: HostId, port: u64 },
 }
 
-impl FactPart for Arc<ExtendedFault> {
-    fn visit<'a>(&'a self, key: &'static str, visitor: &mut FactVisitor<'_, 'a>) {
-        visitor(key, FactValue::Text(self.kind()));
-    }
-}

@@ -6,8 +6,7 @@ use crate::kernel::{SimTime, StateDigest};
 use crate::model::{NetworkId, ServiceId, TaskId};
 
 /// Something that the task of a proxy has done.
-#[derive(Clone, Debug, PartialEq, Eq, FactPart, StateDigest)]
-#[digest(tag = self.word())]
+#[derive(Clone, Debug, PartialEq, Eq, FactPart)]
 #[non_exhaustive]
 #[expect(missing_docs, reason = "most fields explain themselves")]
 pub enum ProxyFact {
@@ -52,8 +51,7 @@ pub struct ProxyFailure {
 }
 
 /// Why a proxy has no working route.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, FactPart, StateDigest)]
-#[digest(tag = self.word())]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, FactPart)]
 #[non_exhaustive]
 pub enum ProxyProblem {
     /// Its engine is not a manager.

@@ -54,7 +54,7 @@ impl CheckVerdict {
         if check.always_fails() {
             return Some(CheckVerdict::NeverPasses { closed_port: None });
         }
-        if described.is_some() || !setup.evaluates_checks() {
+        if described.is_some() || !setup.evaluates_checks {
             return Some(CheckVerdict::Described);
         }
         let test: Vec<&str> = check.test.iter().map(String::as_str).collect();

@@ -1,5 +1,5 @@
 //! The memory that the program of an image uses (spec programs 2).
-use super::{Extensions, by_image};
+use super::{Setup, by_image};
 use crate::kernel::SimDuration;
 
 /// How much memory a program uses over time.
@@ -16,7 +16,7 @@ pub struct MemoryUse {
     pub in_child: bool,
 }
 
-impl Extensions {
+impl Setup {
     /// The memory that the program of an image uses. An entry for the full reference takes precedence over one for the
     /// name.
     #[must_use]

@@ -1,7 +1,7 @@
 //! What the program of an image needs from other services (spec programs 1).
 use std::fmt;
 
-use super::{Extensions, by_image};
+use super::{Setup, by_image};
 use crate::kernel::SimDuration;
 
 /// All that a program needs.
@@ -36,7 +36,7 @@ pub struct StartNeed {
     pub gives_up_after: Option<SimDuration>,
 }
 
-impl Extensions {
+impl Setup {
     /// What the program of an image needs. An entry for the full reference takes precedence over one for the name.
     #[must_use]
     pub fn needs_of(&self, reference: &str) -> &Needs {

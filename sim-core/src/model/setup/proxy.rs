@@ -1,5 +1,5 @@
 //! Programs that forward requests to other services, and what requests ask them for.
-use super::{Extensions, by_image};
+use super::{Setup, by_image};
 use crate::kernel::{SimDuration, SimTime};
 
 /// A kind of reverse proxy.
@@ -119,7 +119,7 @@ impl RequestUrl {
     }
 }
 
-impl Extensions {
+impl Setup {
     /// The proxy in an image. An entry for the full reference takes precedence over one for the name.
     #[must_use]
     pub fn proxy_of(&self, reference: &str) -> Option<&ProxySetup> {

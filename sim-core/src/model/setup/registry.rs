@@ -2,7 +2,7 @@
 use super::{ImageProfile, OwnImages, Setup};
 use crate::kernel::{SimDuration, SortedMap};
 use crate::model::image::ImageReference;
-use crate::model::{FaultKind, HostId, Platform, RegistryState};
+use crate::model::{Fault, HostId, Platform, RegistryState};
 
 /// How long an engine tries to reach a host that does not answer (recorded).
 const NO_ROUTE: SimDuration = SimDuration::from_secs(3);
@@ -46,10 +46,10 @@ pub(crate) struct Registries {
 
 impl Registries {
     /// Applies a fault or its repair, if it concerns registries.
-    pub(crate) fn apply(&mut self, fault: &FaultKind) {
-        if let FaultKind::Registry { name, state } = fault {
+    pub(crate) fn apply(&mut self, fault: &Fault) {
+        if let Fault::Registry { name, state } = fault {
             self.states.insert(name.clone(), *state);
-        } else if let FaultKind::Push { image } = fault
+        } else if let Fault::Push { image } = fault
             && let Some(pushed) = ImageReference::parse(image)
         {
             *self.pushes.entry(pushed.whole()).or_default() += 1;

@@ -5,17 +5,12 @@ use std::sync::Arc;
 
 use crate::client::ClientError;
 use crate::kernel::{SimDuration, Streams};
-use crate::model::RunInput;
+use crate::model::{Setup, Availability, ClusterId, Fact, FactId, HostId, Node, NodeId, NodeRole, ZoneId};
 use crate::model::command::RemoteAddress;
 use crate::model::setup::{HostSetup, Setup};
 use crate::model::token::join_token;
-use crate::model::{Availability, ClusterId, Fact, FactId, HostId, Node, NodeId, NodeRole, ZoneId};
 use crate::node::SwarmNode;
-use crate::protocol::{
-    CaRequest, CallError, CallId, Component, DispatcherRequest, Effects, EngineRequest, Event, JoinResponse,
-    LogId, Member, NetworkOrder, NodeAddresses, Request, Response, RpcMessage, SessionId, SessionMessage,
-    StreamItem, SwarmRequest, Validity,
-};
+use crate::protocol::{CaRequest, CallError, CallId, Component, DispatcherRequest, Effects, EngineRequest, Event, JoinResponse, LogId, Member, NetworkOrder, NodeAddresses, Request, Response, RpcMessage, SessionId, SessionMessage, StreamItem, SwarmRequest, Validity};
 use crate::raft::RaftId;
 use crate::text_test::{Command, check};
 use crate::worker::Agent;
@@ -55,7 +50,7 @@ impl NodeHarness {
         }
         NodeHarness {
             effects: Effects::new(),
-            node: SwarmNode::new(HERE, &RunInput::shared(setup), &mut Streams::new(SEED)),
+            node: SwarmNode::new(HERE, &Arc::new(setup), &mut Streams::new(SEED)),
             answers: true,
             role: NodeRole::Worker,
             session: None,

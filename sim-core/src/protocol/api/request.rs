@@ -1,7 +1,7 @@
 //! Requests of a docker client to the control API.
 use crate::kernel::StateDigest;
-use crate::model::command::{NodeChange, ServiceCreate, SpecChange, SwarmChange};
-use crate::model::{FileKind, FileSpec, NetworkSpec, NodeId, NodeRole};
+use crate::model::command::{NodeChange, ServiceCreate, SpecChange, SwarmChange, SwarmUpdate};
+use crate::model::{FileKind, FileSpec, NetworkSpec, NodeId, NodeRole, NodeSpec};
 
 /// A single request to the swarm. A docker command can need several.
 #[derive(Clone, Debug, PartialEq, Eq, StateDigest)]
@@ -58,6 +58,13 @@ pub enum ApiWrite {
         /// The change.
         change: NodeChange,
     },
+    /// Replace the whole spec of a node.
+    ReplaceNode {
+        /// The node.
+        node: NodeQuery,
+        /// Its new spec.
+        spec: Box<NodeSpec>,
+    },
     /// Promote or demote a node. Nothing happens if it already has the role.
     SetNodeRole {
         /// The node.
@@ -92,6 +99,10 @@ pub enum ApiWrite {
     },
     /// Change settings of the swarm.
     UpdateSwarm(SwarmChange),
+    /// Lay the settings of `POST /swarm/init` over those of the new swarm.
+    ConfigureSwarm(Box<SwarmUpdate>),
+    /// Replace the whole spec of the swarm.
+    ReplaceSwarm(Box<SwarmUpdate>),
     /// Create a new join token for a role.
     RotateJoinToken(NodeRole),
     /// Create a new key for managers that lock themselves.

@@ -113,7 +113,9 @@ fn for_tasks(fact: &Fact, mut visit: impl FnMut(TaskId)) {
         tasks.iter().copied().for_each(visit);
     } else if let Fact::RequestsFailed(failed) = fact {
         failed.task.into_iter().for_each(visit);
-    } else if let Subject::Task(task) = fact.subject() {
+    } else if let Subject::Task(task) = fact.subject()
+        && !fact.is_detail()
+    {
         visit(task);
     }
 }

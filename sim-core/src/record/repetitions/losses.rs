@@ -4,11 +4,9 @@ use std::net::Ipv4Addr;
 use super::loops::Replica;
 use super::{Loops, QuietSpans, Repetitions, place};
 use crate::kernel::{BitSet, SimTime, SortedMap};
-use crate::metrics::{Origins, proxy_failure};
-use crate::model::{
-    ExtendedRecord, Fact, FactId, FactRecord, Failure, HostId, ProxyFailure, RequestsFailed, TaskId,
-    TrafficId,
-};
+use crate::metrics::Origins;
+use crate::model::{FactRecord, Fact, FactId, Failure, HostId, ProxyFailure, RequestsFailed, TaskId, TrafficId};
+use crate::record::lookups::proxy_failure;
 
 /// What the facts that are merged have in common.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -37,7 +35,6 @@ enum Party<T> {
 /// of the facts that are no longer needed.
 pub(super) fn merge(
     facts: &mut [FactRecord],
-    extended: &[ExtendedRecord],
     origins: &Origins,
     (spans, loops): (&QuietSpans, &Loops<'_>),
     repetitions: &mut Repetitions,
@@ -60,7 +57,7 @@ pub(super) fn merge(
             entry: failed.entry,
             backend: backend.map_or(Party::One((failed.task, failed.address)), Party::Loop),
             host: failed.host.filter(|_| failed.failure == Failure::Unreachable),
-            at_proxy: proxy_failure(extended, record.id).map(without_times),
+            at_proxy: proxy_failure(facts, record.id).map(without_times),
         })
     };
     let mut kinds = SortedMap::<Kind, Vec<usize>>::new();

@@ -1,12 +1,9 @@
 //! The spans of a run in which nothing new happens.
 use std::ops::Range;
 
-use crate::compat::events::{event_of, is_fault_or_note};
 use crate::kernel::{SimDuration, SimTime, SortedMap};
 use crate::metrics::ObjectIndex;
-use crate::model::{
-    AppliedFault, Event, ExtendedRecord, Fact, FactId, FactRecord, FaultKind, NeedFact, Place,
-};
+use crate::model::{AppliedFault, Fact, FactRecord, FactId, Fault, NeedFact, Place};
 
 /// All facts remain for this long before and after something new, and before the end.
 const MARGIN: SimDuration = SimDuration::from_secs(300);
@@ -17,11 +14,10 @@ pub(super) struct QuietSpans(Vec<Range<SimTime>>);
 impl QuietSpans {
     pub(super) fn of(
         facts: &[FactRecord],
-        extended: &[ExtendedRecord],
         objects: &ObjectIndex,
         now: SimTime,
     ) -> Self {
-        let mut changes_of_needs = changes_of_needs(extended, objects).into_iter().peekable();
+        let mut changes_of_needs = changes_of_needs(facts, objects).into_iter().peekable();
         let (mut spans, mut latest, mut barriers) = (Vec::new(), SimTime::ZERO, Barriers::default());
         let mut end_span = |news: SimTime, barriers: &Barriers| {
             let start = std::mem::replace(&mut latest, news) + MARGIN;
@@ -58,9 +54,9 @@ impl QuietSpans {
 }
 
 fn is_news(fact: &Fact) -> bool {
-    is_fault_or_note(fact)
-        || matches!(
+    matches!(
             fact,
+            Fact::Fault { .. } | Fact::Note { .. } |
             Fact::Command { .. }
                 | Fact::Traffic { .. }
                 | Fact::Leadership { .. }
@@ -70,10 +66,10 @@ fn is_news(fact: &Fact) -> bool {
 }
 
 /// When a service began or ceased to lack a need.
-fn changes_of_needs(extended: &[ExtendedRecord], objects: &ObjectIndex) -> Vec<SimTime> {
+fn changes_of_needs(facts: &[FactRecord], objects: &ObjectIndex) -> Vec<SimTime> {
     let (mut lacks, mut changes) = (SortedMap::new(), Vec::new());
-    for record in extended.iter().filter_map(event_of) {
-        if let Event::Need(event) = record.fact
+    for record in facts {
+        if let Fact::Need(event) = &record.fact
             && let Some(service) = objects.task(event.task()).and_then(|task| task.service)
         {
             let is_missing = matches!(event, NeedFact::Missing(_));
@@ -93,7 +89,7 @@ struct Barriers(Vec<(FactId, (Place, Place, bool))>);
 impl Barriers {
     fn learn(&mut self, fault: &AppliedFault) {
         let Some(link) = fault.kind.link() else { return };
-        if matches!(*fault.kind, FaultKind::Cut { .. } | FaultKind::Block { .. }) {
+        if matches!(*fault.kind, Fault::Cut { .. } | Fault::Block { .. }) {
             self.0.push((fault.id, link));
         } else if fault.kind.is_repair() {
             // The end of a fault with a duration leaves the others in force.

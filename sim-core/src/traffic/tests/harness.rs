@@ -4,8 +4,7 @@ use std::sync::Arc;
 
 use crate::kernel::{Digest, Ppm, SimDuration, SimTime, SortedMap, SortedSet, StateDigest, Streams};
 use crate::mesh::{Mesh, Refusal, Target};
-use crate::model::RunInput;
-use crate::model::*;
+use crate::model::{Setup, *};
 use crate::net::Link;
 use crate::protocol::{NetworkOrder, Program};
 use crate::traffic::{ClusterView, Tally, TrafficEngine, failure_of};
@@ -71,7 +70,7 @@ impl TrafficHarness {
             cuts: SortedMap::new(),
             loss: Ppm(0),
         };
-        let traffic = TrafficEngine::new(&RunInput::shared(setup), &mut Streams::new(1));
+        let traffic = TrafficEngine::new(&Arc::new(setup), &mut Streams::new(1));
         TrafficHarness { world, traffic, now: SimTime::ZERO, facts: 0, losses: Vec::new() }
     }
 

@@ -24,10 +24,7 @@ impl Owner<'_> {
         if container.mounts.is_empty()
             && self
                 .site
-                .setup
-                .program(&container.image)
-                .data
-                .as_ref()
+                .setup.data_or_variables_of(&container.image)
                 .is_none_or(|data| !data.applies_to(container))
         {
             return;

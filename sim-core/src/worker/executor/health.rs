@@ -51,7 +51,7 @@ impl HealthCheck {
     pub(super) fn of_container(container: &ContainerSpec, host: HostId, setup: &Setup) -> Option<Self> {
         let image = setup.images.profile(&container.image, host);
         let check = HealthCheck::of(container.health.as_ref(), image.health.check.as_ref())?;
-        if check.end.is_failure() || !setup.evaluates_checks() {
+        if check.end.is_failure() || !setup.evaluates_checks {
             return Some(check);
         }
         Some(check.with_verdict(&CheckVerdict::of(container, host, setup)?))

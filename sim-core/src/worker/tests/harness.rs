@@ -11,14 +11,9 @@ use std::sync::Arc;
 
 use self::words::fact_text;
 use crate::kernel::{Digest, SimDuration, SimTime, SortedMap, StateDigest, Streams};
-use crate::model::RunInput;
+use crate::model::{Setup, Fact, FactId, HostId, Node, NodeDescription, NodeId, NodeRole, SessionEvent, Task, TaskId, TaskStatus};
 use crate::model::setup::{Images, Setup};
-use crate::model::{
-    Fact, FactId, HostId, Node, NodeDescription, NodeId, NodeRole, SessionEvent, Task, TaskId, TaskStatus,
-};
-use crate::protocol::{
-    CallError, CallId, Component, Effects, Event, Generations, RpcMessage, SessionId, Timer,
-};
+use crate::protocol::{CallError, CallId, Component, Effects, Event, Generations, RpcMessage, SessionId, Timer};
 use crate::worker::{Agent, AgentAtStart, AgentConfig, AgentStreams};
 
 /// The host of the agent.
@@ -66,7 +61,7 @@ impl AgentHarness {
     pub(super) fn new() -> Self {
         AgentHarness {
             effects: Effects::new(),
-            agent: agent(RunInput::shared(Setup::default()), &[HostId(1)], false, 1),
+            agent: agent(Arc::new(Setup::default()), &[HostId(1)], false, 1),
             generations: Generations::default(),
             frozen: None,
             sessions: ManagerBehaviour::Yes,
@@ -122,7 +117,7 @@ impl AgentHarness {
     /// An agent with a different seed.
     pub(super) fn with_seed(seed: u64) -> Self {
         let mut harness = AgentHarness::new();
-        harness.agent = agent(RunInput::shared(Setup::default()), &harness.managers, false, seed);
+        harness.agent = agent(Arc::new(Setup::default()), &harness.managers, false, seed);
         harness
     }
 
@@ -130,7 +125,7 @@ impl AgentHarness {
     pub(super) fn with_images(images: Images) -> Self {
         let mut harness = AgentHarness::new();
         let setup = Setup { images, ..Setup::default() };
-        harness.agent = agent(RunInput::shared(setup), &harness.managers, false, 1);
+        harness.agent = agent(Arc::new(setup), &harness.managers, false, 1);
         harness
     }
 
@@ -261,7 +256,7 @@ impl AgentHarness {
     }
 }
 
-pub(super) fn agent(setup: Arc<RunInput>, managers: &[HostId], local_manager: bool, seed: u64) -> Agent {
+pub(super) fn agent(setup: Arc<Setup>, managers: &[HostId], local_manager: bool, seed: u64) -> Agent {
     let config = AgentConfig {
         host: HERE,
         node: NodeId(9),

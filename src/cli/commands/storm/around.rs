@@ -6,7 +6,6 @@ use indicatif::ProgressBar;
 use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
 use reports::analysis::controllers::ControllerDefect;
 use scenarios::budget::Share;
-use scenarios::controllers::has_controllers;
 use storms::around::{Base, Bounds, CONTROLLER_RUNS, Case, CaseFork, Changes, CommandKind, CrashPoints, FaultKind, Forks, Outcome, Properties, RECOVERY_TICKS, Report, search, search_controllers, untested};
 use scenarios::{Scenario, ScenarioOptions, zones};
 use sim_core::kernel::SortIndirect;
@@ -155,7 +154,7 @@ pub(super) fn run(
 
 /// Refuses a search that could not test the controllers of a scenario, or that asks for those which it lacks.
 fn check_controllers(scenario: &Scenario, label: &str, arguments: &AroundArguments) -> Result<(), CliError> {
-    let has_controllers = has_controllers(&scenario.setup);
+    let has_controllers = !scenario.controllers.is_empty();
     if has_controllers && scenario.expectations.is_empty() {
         let problem = format!("{label} does not say what its controllers have to achieve");
         return Err(CliError::refused(problem, "write what must hold under `expect`"));

@@ -9,7 +9,7 @@ use scenarios::runner::progress::run_for_unmet;
 use scenarios::reporting::finished_run;
 use scenarios::runner::{self, RunOptions, RunOutcome, StateHashes};
 use storms::around::{Base, Case, Need, Report};
-use scenarios::{ExpectationSubject, ExtendedCondition, NodeCondition, Scenario};
+use scenarios::{ExpectationSubject, NodeCondition, Scenario, ServiceCondition};
 use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
 use sim_core::model::Fact;
 use sim_core::record::Keep;
@@ -139,8 +139,8 @@ impl Finding {
 }
 
 fn is_about_data(scenario: &Scenario, expectation: usize) -> bool {
-    let conditions = scenario.expectations[expectation].extended_conditions();
-    conditions.iter().any(|condition| matches!(condition, ExtendedCondition::Data(_)))
+    let ExpectationSubject::Service { conditions, .. } = &scenario.expectations[expectation].subject else { return false };
+    conditions.iter().any(|condition| matches!(condition, ServiceCondition::Data(_)))
 }
 
 /// Why the expectation with an index has failed at a time: the commands that the faults have defeated, and the state of its subject.
@@ -311,7 +311,7 @@ fn conclusions(scenario: &Scenario, subject: &ExpectationSubject, mut outcome: R
         ExpectationSubject::Task { task, .. } => format!("service/{}", task.service),
         // `why` judges the health of a node, and not how many tasks it has.
         ExpectationSubject::Node { conditions, .. }
-            if conditions.iter().all(|condition| matches!(condition, NodeCondition::Running(_))) =>
+            if conditions.iter().all(|condition| matches!(condition, NodeCondition::Running(_) | NodeCondition::Alive(_))) =>
         {
             return Vec::new();
         }

@@ -66,7 +66,7 @@ pub(super) fn scenario_with_sites(base: &Base, case: &Case) -> Scenario {
     for site in &mut list.sites {
         site.traffic = None;
     }
-    list.store_in(&mut scenario.setup);
+    scenario.setup.sites = Some(list);
     scenario
 }
 

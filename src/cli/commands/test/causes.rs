@@ -19,7 +19,7 @@ pub(super) fn failures(scenario: &Scenario, label: &str, outcome: &RunOutcome, h
     failed.retain(|expectation| expectation.verdict == ExpectationStatus::Failed);
     let mut text = Text::new();
     // The requests of controllers say more than the harm that has followed from them.
-    let logs = &VerdictNotes::of(&outcome.recording).controllers;
+    let logs = &outcome.notes.controllers;
     if has_causes && !failed.is_empty() && logs.is_empty() {
         let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
         let recorded = runner::run_for_story(scenario, options, &mut WithLatency(WithoutRepetitions));

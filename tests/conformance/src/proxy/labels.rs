@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::Deserialize;
 use serde_json::{Map, Value, json};
 use sim_core::Recording;
-use sim_core::model::{ExtendedFact, Fact, ObjectId, ProxyFact, ProxyProblem};
+use sim_core::model::{Fact, ObjectId, ProxyFact, ProxyProblem};
 
 use super::scenario::{self, TIMEOUT_MS};
 use crate::cases::Comparison;
@@ -164,8 +164,8 @@ impl LabelCase {
 
 /// The problems that the simulated proxy has noticed, as far as the real one would log them.
 fn logged(recording: &Recording) -> BTreeSet<&'static str> {
-    let noticed = recording.extended_facts().iter().filter_map(|record| {
-        let ExtendedFact::Proxy(ProxyFact::Notices { problem, .. }) = record.fact else { return None };
+    let noticed = recording.details().filter_map(|record| {
+        let Fact::Proxy(ProxyFact::Notices { problem, .. }) = record.fact else { return None };
         LOGGED.iter().any(|(_, logged)| *logged == problem).then(|| problem.name())
     });
     noticed.collect()

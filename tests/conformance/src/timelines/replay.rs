@@ -241,7 +241,7 @@ fn make(node: &str, availability: Availability) -> NodeCommand {
 /// A command of a client on this host or, without one, on the default host for clients.
 fn command(number: usize, host: Option<HostId>, command: DockerCommand) -> Stimulus {
     let id = CommandId(u32::try_from(number).expect("few actions"));
-    let client = ClientCommand { id, line: Arc::from("recorded action"), command: Arc::new(command) };
+    let client = ClientCommand::new(id, "recorded action", command);
     Stimulus::Commands { host, commands: vec![client] }
 }
 

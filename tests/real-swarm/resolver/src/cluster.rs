@@ -1,7 +1,7 @@
 //! The hosts and the settings of the swarm.
 use serde_json::{Value, json};
 use sim_core::model::initial_state::InitialState;
-use sim_core::model::setup::{Extensions, HostSetup, Initial, PlacementStrategy, Settings, Start, SwarmPart};
+use sim_core::model::setup::{HostSetup, Initial, PlacementStrategy, Settings, Start, SwarmPart};
 use sim_core::model::{GenericResource, Setup};
 
 use crate::{Refusals, seconds};
@@ -28,8 +28,8 @@ pub(crate) fn json(setup: &Setup, refusals: &mut Refusals) -> Value {
     refusals.add_if(!links.is_empty(), "the rig has no links with a latency of their own");
     refuse_initial_objects(initial, refusals);
     refuse_settings(settings, refusals);
-    refuse_extensions(setup.extensions(), refusals);
-    let networking = &setup.extensions().networking;
+    refuse_extensions(setup, refusals);
+    let networking = &setup.networking;
     json!({
         "start": match start {
             Start::Settled => "settled",

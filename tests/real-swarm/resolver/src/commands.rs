@@ -5,7 +5,7 @@ use scenarios::entries::{EntryKind, WrittenEntry};
 use scenarios::{Scenario, edit};
 use serde_json::{Value, json};
 use sim_core::model::standalone::LocalCommand;
-use sim_core::model::command::{ClientWait, ExtendedCommand, NetworkCommand, NodeCommand, ServiceCommand, SpecChange, StackCommand, SwarmCommand, VolumeCommand};
+use sim_core::model::command::{ClientWait, NetworkCommand, NodeCommand, ServiceCommand, SpecChange, StackCommand, SwarmCommand, VolumeCommand, FileCommand};
 use sim_core::model::setup::{ClientCommand, Stimulus};
 use sim_core::model::spec::{Mount, MountKind};
 use sim_core::model::{CommandId, ContainerSpec, DockerCommand, HostId, Labels, Setup, TaskSpec};
@@ -49,7 +49,7 @@ impl Commands {
             let mut host = *host;
             let mut list = Vec::new();
             for command in commands {
-                host = setup.extensions().host_changes.get(&command.id).copied().unwrap_or(host);
+                host = command.moves_to.unwrap_or(host);
                 list.push(collector.add_command(command, host, inputs.get(&command.id)));
             }
             collector.commands.clients.push(json!({ "at": instant(entry.at), "commands": list }));
@@ -101,10 +101,7 @@ impl Collector<'_> {
         input: Option<&String>,
     ) -> Value {
         self.is_in_stack = matches!(*command.command, DockerCommand::Stack(_));
-        let effect = match self.setup.extensions().commands.get(&command.id) {
-            Some(extended) => self.add_extended(extended),
-            None => self.add_plain(&command.command),
-        };
+        let effect = self.add_command(&command.command);
         json!({
             "id": command.id.0,
             "host": host.map(|host| &self.setup.hosts[host].name),
@@ -115,7 +112,7 @@ impl Collector<'_> {
         })
     }
 
-    fn add_plain(&mut self, command: &DockerCommand) -> Effect {
+    fn add_command(&mut self, command: &DockerCommand) -> Effect {
         match command {
             DockerCommand::Service(command) => self.add_service_command(command),
             DockerCommand::Stack(StackCommand::Deploy(deploy)) => {
@@ -128,7 +125,20 @@ impl Collector<'_> {
                 }
                 Effect::Changes
             }
+            DockerCommand::Volume(VolumeCommand::Create(volume)) => {
+                self.add_volume_options(&volume.options);
+                Effect::Changes
+            }
+            DockerCommand::Local(local) => {
+                self.add_local(local);
+                Effect::Changes
+            }
+            DockerCommand::Node(NodeCommand::Replace { .. }) | DockerCommand::File(FileCommand::Replace(_)) => {
+                self.refusals.add("the player does not play requests to the API");
+                Effect::Changes
+            }
             DockerCommand::Info
+            | DockerCommand::Volume(VolumeCommand::List(_) | VolumeCommand::Inspect { .. })
             | DockerCommand::FormattedInfo(_)
             | DockerCommand::Version(_)
             | DockerCommand::ContainerList { .. }
@@ -143,6 +153,7 @@ impl Collector<'_> {
             | DockerCommand::Swarm(_)
             | DockerCommand::Container(_)
             | DockerCommand::File(_)
+            | DockerCommand::Volume(_)
             | DockerCommand::Stack(_) => Effect::Changes,
         }
     }
@@ -166,23 +177,6 @@ impl Collector<'_> {
         }
     }
 
-    #[expect(clippy::wildcard_enum_match_arm, reason = "other commands are refused")]
-    fn add_extended(&mut self, command: &ExtendedCommand) -> Effect {
-        match command {
-            ExtendedCommand::Volume(VolumeCommand::List(_) | VolumeCommand::Inspect { .. }) => {
-                return Effect::Reads;
-            }
-            ExtendedCommand::Volume(VolumeCommand::Create(volume)) => {
-                self.add_volume_options(&volume.options)
-            }
-            ExtendedCommand::Volume(_)
-            | ExtendedCommand::InitSwarm { .. }
-            | ExtendedCommand::UpdateSwarm(_) => {}
-            ExtendedCommand::Local(local) => self.add_local(local),
-            _ => self.refusals.add("the player does not play requests to the API"),
-        }
-        Effect::Changes
-    }
 
     fn add_local(&mut self, command: &LocalCommand) {
         match command {

@@ -1,8 +1,5 @@
 //! The expectations, each as a time, a subject and conditions on named values.
-use scenarios::{
-    Bounds, ClusterCondition, CommandOutcome, DataCondition, Expectation, ExpectationSubject,
-    ExtendedCondition, ManagerCondition, NodeCondition, Replica, ServiceCondition, TaskCondition, When,
-};
+use scenarios::{Bounds, ClusterCondition, CommandOutcome, DataCondition, Expectation, ExpectationSubject, ManagerCondition, NodeCondition, Replica, ServiceCondition, TaskCondition, When};
 use serde_json::{Value, json};
 use sim_core::model::{HostId, Setup};
 
@@ -18,13 +15,11 @@ pub(crate) fn json(expectation: &Expectation, setup: &Setup) -> Value {
         When::Over(first, last) => ("over", first, last),
         When::AtEnd => ("at", setup.until, setup.until),
     };
-    let (mut subject, mut conditions) = subject_json(&expectation.subject, setup);
-    for condition in expectation.extended_conditions() {
-        match extended(condition) {
-            Some(condition) => conditions.push(condition),
-            None => subject = json!({ "kind": "requests" }),
-        }
-    }
+    // The player sends no requests, and counts no standalone containers.
+    let is_unplayable = expectation.objectives().next().is_some()
+        || matches!(&expectation.subject, ExpectationSubject::Cluster { conditions } if matches!(conditions[..], [ClusterCondition::Containers(_)]));
+    let (subject, conditions) = subject_json(&expectation.subject, setup);
+    let subject = if is_unplayable { json!({ "kind": "requests" }) } else { subject };
     json!({
         "line": expectation.at.line,
         "form": form,
@@ -38,7 +33,7 @@ pub(crate) fn json(expectation: &Expectation, setup: &Setup) -> Value {
 fn subject_json(subject: &ExpectationSubject, setup: &Setup) -> (Value, Vec<Value>) {
     match subject {
         ExpectationSubject::Service { name, conditions } => {
-            (json!({ "kind": "service", "name": name }), conditions.iter().map(of_service).collect())
+            (json!({ "kind": "service", "name": name }), conditions.iter().filter_map(of_service).collect())
         }
         ExpectationSubject::Node { host, number, conditions } => (
             json!({ "kind": "node", "name": setup.hosts[*host].name, "number": number }),
@@ -56,7 +51,7 @@ fn subject_json(subject: &ExpectationSubject, setup: &Setup) -> (Value, Vec<Valu
         }
         ExpectationSubject::Cluster { conditions } => (
             json!({ "kind": "cluster" }),
-            conditions.iter().map(|condition| of_cluster(condition, setup)).collect(),
+            conditions.iter().filter_map(|condition| of_cluster(condition, setup)).collect(),
         ),
         ExpectationSubject::Command { name, commands, outcome } => {
             let ids: Vec<_> = commands.iter().map(|command| command.0).collect();
@@ -66,15 +61,19 @@ fn subject_json(subject: &ExpectationSubject, setup: &Setup) -> (Value, Vec<Valu
     }
 }
 
-fn of_service(condition: &ServiceCondition) -> Value {
-    match condition {
+fn of_service(condition: &ServiceCondition) -> Option<Value> {
+    Some(match condition {
         ServiceCondition::Running(bounds) => within("running", *bounds),
         ServiceCondition::Completed(bounds) => within("completed", *bounds),
         ServiceCondition::Replicas { running, desired } => is("replicas", &format!("{running}/{desired}")),
         ServiceCondition::Pending(bounds) => within("pending", *bounds),
         ServiceCondition::Tasks(bounds) => within("tasks", *bounds),
         ServiceCondition::Update(state) => is("update", state.map_or("none", |state| state.name())),
-    }
+        ServiceCondition::Alive(bounds) => within("alive", *bounds),
+        ServiceCondition::Data(DataCondition::Lost) => json!({ "key": "data", "one_of": ["empty", "older"] }),
+        ServiceCondition::Data(data) => is("data", data.word()),
+        ServiceCondition::Objective(_) => return None,
+    })
 }
 
 fn of_node(condition: &NodeCondition) -> Value {
@@ -85,6 +84,7 @@ fn of_node(condition: &NodeCondition) -> Value {
         NodeCondition::Manager(Some(ManagerCondition::Reachable)) => is("manager", "reachable"),
         NodeCondition::Manager(Some(ManagerCondition::Unreachable)) => is("manager", "unreachable"),
         NodeCondition::Manager(None) => is("manager", "none"),
+        NodeCondition::Alive(bounds) => within("alive", *bounds),
         NodeCondition::Running(bounds) => within("running", *bounds),
     }
 }
@@ -98,12 +98,13 @@ fn of_task(condition: &TaskCondition, setup: &Setup) -> Value {
     }
 }
 
-fn of_cluster(condition: &ClusterCondition, setup: &Setup) -> Value {
-    match condition {
+fn of_cluster(condition: &ClusterCondition, setup: &Setup) -> Option<Value> {
+    Some(match condition {
         ClusterCondition::Leader(hosts) if hosts.is_empty() => json!({ "key": "leader", "one_of": [null] }),
         ClusterCondition::Leader(hosts) => one_of_hosts("leader", hosts, setup),
         ClusterCondition::Ready(bounds) => within("ready", *bounds),
-    }
+        ClusterCondition::Containers(_) => return None,
+    })
 }
 
 fn of_command(outcome: &CommandOutcome) -> Vec<Value> {
@@ -118,18 +119,6 @@ fn of_command(outcome: &CommandOutcome) -> Vec<Value> {
     }
 }
 
-/// None for a condition that is measured with requests.
-#[expect(clippy::wildcard_enum_match_arm, reason = "other conditions of data name one state")]
-fn extended(condition: &ExtendedCondition) -> Option<Value> {
-    if let ExtendedCondition::Alive(bounds) = condition {
-        return Some(within("alive", *bounds));
-    }
-    let ExtendedCondition::Data(data) = condition else { return None };
-    Some(match data {
-        DataCondition::Lost => json!({ "key": "data", "one_of": ["empty", "older"] }),
-        _ => is("data", data.word()),
-    })
-}
 
 fn within(key: &str, Bounds { min, max }: Bounds) -> Value {
     json!({ "key": key, "min": min, "max": (max < u64::MAX).then_some(max) })

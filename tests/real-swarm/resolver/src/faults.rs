@@ -2,8 +2,7 @@
 use scenarios::fault_plan::leader::LEADER;
 use scenarios::fault_plan::Outage;
 use serde_json::{Value, json};
-use sim_core::model::{FaultKind, ContainerAction, Firewall, HostId, LogOnFullDisk, Packets, Place, RegistryState, Setup};
-use sim_core::compat::notes::fault_of;
+use sim_core::model::{Fault, ContainerAction, Firewall, HostId, LogOnFullDisk, Packets, Place, RegistryState, Setup};
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::{Stimulus, SwarmPart};
 
@@ -17,7 +16,7 @@ struct Numbered {
     at: SimTime,
     number: usize,
     ends: Option<usize>,
-    kind: FaultKind,
+    kind: Fault,
 }
 
 pub(crate) fn json(setup: &Setup, of_leader: &[Outage], refusals: &mut Refusals) -> Value {
@@ -38,7 +37,7 @@ pub(crate) fn json(setup: &Setup, of_leader: &[Outage], refusals: &mut Refusals)
 fn numbered(setup: &Setup, of_leader: &[Outage]) -> Vec<Numbered> {
     let mut faults = Vec::new();
     for (number, entry) in setup.timeline.iter().enumerate() {
-        let Some(kind) = fault_of(&entry.stimulus, setup.extensions()) else { continue };
+        let Some(kind) = entry.stimulus.fault().cloned() else { continue };
         let ends = if let Stimulus::Healing { of, .. } = entry.stimulus { Some(of) } else { None };
         faults.push(Numbered { at: entry.at, number, ends, kind });
     }
@@ -60,7 +59,7 @@ fn numbered(setup: &Setup, of_leader: &[Outage]) -> Vec<Numbered> {
 }
 
 /// The fault, or the reason for which the rig cannot play it.
-fn fault_json(setup: &Setup, fault: &FaultKind) -> Result<Value, &'static str> {
+fn fault_json(setup: &Setup, fault: &Fault) -> Result<Value, &'static str> {
     let of_hosts = |kind: &str| {
         let hosts: Vec<_> = fault.hosts().iter().map(|host| host_name(setup, *host)).collect();
         json!({ "kind": kind, "hosts": hosts })
@@ -69,39 +68,39 @@ fn fault_json(setup: &Setup, fault: &FaultKind) -> Result<Value, &'static str> {
     let drop = |links, packets: &[String], share: f64| json!({ "kind": "drop", "links": links, "packets": packets, "share": share });
     let all = ["all".to_owned()];
     Ok(match fault {
-        FaultKind::Crash { .. } => of_hosts("crash"),
-        FaultKind::LoseDisk { .. } => of_hosts("lose_disk"),
+        Fault::Crash { .. } => of_hosts("crash"),
+        Fault::LoseDisk { .. } => of_hosts("lose_disk"),
         // Whether the containers survive is up to the real engine.
-        FaultKind::Kill { .. } => of_hosts("kill"),
-        FaultKind::Stop { .. } => of_hosts("stop"),
-        FaultKind::Restart { .. } => of_hosts("restart"),
-        FaultKind::DiskFull { hosts, log } => {
+        Fault::Kill { .. } => of_hosts("kill"),
+        Fault::Stop { .. } => of_hosts("stop"),
+        Fault::Restart { .. } => of_hosts("restart"),
+        Fault::DiskFull { hosts, log } => {
             let is_manager = |host: &HostId| *host == LEADER || setup.hosts[*host].part == SwarmPart::Manager;
             if *log != LogOnFullDisk::Spared && hosts.iter().any(is_manager) {
                 return Err("a real manager notices a full disk only when it has used up 64 MB of its log");
             }
             of_hosts("disk_full")
         }
-        FaultKind::FreeDisk { .. } => of_hosts("free_disk"),
-        FaultKind::Cut { .. } => drop(links, &all, 1.0),
-        FaultKind::Loss { rate, .. } => drop(links, &all, f64::from(rate.0) / 1e6),
-        FaultKind::Block { port, .. } => {
+        Fault::FreeDisk { .. } => of_hosts("free_disk"),
+        Fault::Cut { .. } => drop(links, &all, 1.0),
+        Fault::Loss { rate, .. } => drop(links, &all, f64::from(rate.0) / 1e6),
+        Fault::Block { port, .. } => {
             drop(links, &[format!("tcp/{}", port.number()), format!("udp/{}", port.number())], 1.0)
         }
-        FaultKind::GossipLoss { rate, .. } => drop(links, &["udp/7946".to_owned()], f64::from(rate.0) / 1e6),
-        FaultKind::BlockPackets(firewall) => {
+        Fault::GossipLoss { rate, .. } => drop(links, &["udp/7946".to_owned()], f64::from(rate.0) / 1e6),
+        Fault::BlockPackets(firewall) => {
             drop(firewall_pairs(setup, firewall), &[packets(firewall)?], 1.0)
         }
-        FaultKind::Heal { .. } => json!({ "kind": "heal", "links": links, "packets": [] }),
-        FaultKind::UnblockPackets(firewall) => {
+        Fault::Heal { .. } => json!({ "kind": "heal", "links": links, "packets": [] }),
+        Fault::UnblockPackets(firewall) => {
             json!({ "kind": "heal", "links": firewall_pairs(setup, firewall), "packets": [packets(firewall)?] })
         }
-        FaultKind::KillTask { task } => json!({ "kind": "container", "task": task, "action": "kill" }),
-        FaultKind::ByHand { task, action } => {
+        Fault::KillTask { task } => json!({ "kind": "container", "task": task, "action": "kill" }),
+        Fault::ByHand { task, action } => {
             json!({ "kind": "container", "task": task, "action": container_route(*action) })
         }
-        FaultKind::Push { image } => json!({ "kind": "push", "image": image }),
-        FaultKind::Registry { name, state } => {
+        Fault::Push { image } => json!({ "kind": "push", "image": image }),
+        Fault::Registry { name, state } => {
             let delay = match state {
                 RegistryState::Well => 0.0,
                 RegistryState::Slow(by) => seconds(*by),
@@ -111,12 +110,12 @@ fn fault_json(setup: &Setup, fault: &FaultKind) -> Result<Value, &'static str> {
             };
             json!({ "kind": "registry", "name": name, "delay": delay })
         }
-        FaultKind::Freeze { .. } | FaultKind::Thaw { .. } => {
+        Fault::Freeze { .. } | Fault::Thaw { .. } => {
             return Err("the rig cannot freeze a whole host");
         }
-        FaultKind::Readdress { .. } => return Err("a host of the rig keeps its address"),
-        FaultKind::SlowDisk { .. } => return Err("the rig cannot slow down a disk"),
-        FaultKind::Slow { .. } => return Err("the rig cannot delay packets"),
+        Fault::Readdress { .. } => return Err("a host of the rig keeps its address"),
+        Fault::SlowDisk { .. } => return Err("the rig cannot slow down a disk"),
+        Fault::Slow { .. } => return Err("the rig cannot delay packets"),
     })
 }
 

@@ -15,7 +15,7 @@ pub(crate) fn json(setup: &Setup, references: &BTreeSet<String>, refusals: &mut 
 
 fn image_json(setup: &Setup, reference: &str, all: &BTreeSet<String>, refusals: &mut Refusals) -> Value {
     refusals.add_if(reference.contains('@'), "the player's images have other digests");
-    let extensions = setup.extensions();
+    let extensions = setup;
     let mut on = Map::new();
     let mut checks = Vec::new();
     for (id, host) in setup.hosts.iter() {
@@ -137,7 +137,7 @@ fn data_json(setup: &Setup, data: &DataBehaviour, reference: &str, all: &BTreeSe
         ..
     } = data;
     let is_unreadable = |writer: &&String| {
-        let written = setup.extensions().data_of(writer).and_then(|of_writer| of_writer.version_of(writer));
+        let written = setup.data_of(writer).and_then(|of_writer| of_writer.version_of(writer));
         let versions = data.version_of(reference).zip(written);
         image_name(writer) == image_name(reference)
             && versions.is_some_and(|(reader, written)| !reads.allows(reader, written))

@@ -50,7 +50,7 @@ impl Draft {
             }
         }
         let command =
-            ClientCommand { id: CommandId(next_id), line: line.as_str().into(), command: Arc::new(command) };
+            ClientCommand::new(CommandId(next_id), &line, command);
         let stimulus = Stimulus::Commands { host: None, commands: vec![command] };
         timeline.insert(position, TimelineEntry { at, stimulus });
         Some(Change::Command { line, at })

@@ -74,7 +74,7 @@ fn of_behaviour(old: &ClientBehaviour, new: &ClientBehaviour, connects: bool) ->
 }
 
 fn of_backoff(comparison: &Comparison<'_>, source: &str) -> Option<ChangedKeys> {
-    let backoff = |setup: &Setup| setup.extensions().clients.get(source)?.backoff;
+    let backoff = |setup: &Setup| setup.client_networks.get(source)?.backoff;
     let pause = backoff(comparison.new).filter(|new| backoff(comparison.old) != Some(*new))?.initial;
     Some((ClientFix::Backoff(pause), vec![("backoff", duration(pause))]))
 }

@@ -2,8 +2,7 @@
 use reports::analysis::fix::{Edit, FirewallPort, FixAction, Trend};
 use scenarios::edit::yaml::inline;
 use scenarios::yaml::to_json;
-use sim_core::model::{FaultKind, Packets, Setup, SwarmPort};
-use sim_core::compat::notes::fault_of;
+use sim_core::model::{Fault, Packets, Setup, SwarmPort};
 use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::model::setup::Stimulus;
 
@@ -51,16 +50,16 @@ fn compare_firewalls(comparison: &Comparison<'_>, steps: &mut Steps) {
 }
 
 /// The rules of firewalls in a timeline.
-fn blocks(setup: &Setup) -> impl Iterator<Item = (SimTime, FaultKind, Blocked)> {
+fn blocks(setup: &Setup) -> impl Iterator<Item = (SimTime, Fault, Blocked)> {
     let entries = setup.timeline.iter().filter(|entry| !matches!(entry.stimulus, Stimulus::Healing { .. }));
     entries.filter_map(|entry| {
-        let fault = fault_of(&entry.stimulus, setup.extensions())?;
+        let fault = entry.stimulus.fault().cloned()?;
         blocked_by(&fault).map(|blocked| (entry.at, fault, blocked))
     })
 }
 
-fn blocked_by(fault: &FaultKind) -> Option<Blocked> {
-    if let FaultKind::Block { port, .. } = fault {
+fn blocked_by(fault: &Fault) -> Option<Blocked> {
+    if let Fault::Block { port, .. } = fault {
         let protocols = match port {
             SwarmPort::Management => "tcp",
             SwarmPort::Gossip => "tcp+udp",
@@ -68,7 +67,7 @@ fn blocked_by(fault: &FaultKind) -> Option<Blocked> {
         };
         return Some(Blocked::Port(FirewallPort { number: port.number(), protocols }));
     }
-    let FaultKind::BlockPackets(rule) = fault else { return None };
+    let Fault::BlockPackets(rule) = fault else { return None };
     Some(if let Packets::DataPathPort(number) = rule.packets {
         Blocked::Port(FirewallPort { number, protocols: "udp" })
     } else {
@@ -80,7 +79,7 @@ fn blocked_by(fault: &FaultKind) -> Option<Blocked> {
 fn without_block(
     comparison: &Comparison<'_>,
     time: SimTime,
-    fault: &FaultKind,
+    fault: &Fault,
     still_blocked: &SortedSet<Blocked>,
 ) -> Option<Edit> {
     let (table, faults) = comparison.map.fault(time, fault)?;

@@ -17,7 +17,7 @@ pub(super) fn compare(comparison: &Comparison<'_>, steps: &mut Steps) {
     }
     for create in comparison.draft.all_definitions() {
         let image = &create.spec.task.container.image;
-        let [old, new] = [comparison.old, comparison.new].map(|setup| setup.extensions().proxy_of(image));
+        let [old, new] = [comparison.old, comparison.new].map(|setup| setup.proxy_of(image));
         if let Some((old, new)) = old.zip(new).filter(|(old, new)| old != new) {
             let entry = comparison.map.image(image);
             compare_proxy(&create.spec.annotations.name, [old, new], entry, steps);
@@ -46,7 +46,7 @@ fn compare_health(comparison: &Comparison<'_>, image: &str, steps: &mut Steps) {
 fn compare_stop(comparison: &Comparison<'_>, image: &str, steps: &mut Steps) {
     let setups = [comparison.old, comparison.new];
     let [old, new] = setups.map(|setup| setup.images.profile(image, HostId(0)));
-    let [old_reaction, reaction] = setups.map(|setup| setup.extensions().on_stop_of(image));
+    let [old_reaction, reaction] = setups.map(|setup| setup.on_stop_of(image));
     let reacts_differently = old_reaction != reaction || old.ignores_stop != new.ignores_stop;
     if old.stop == new.stop && !reacts_differently {
         return;

@@ -141,7 +141,7 @@ fn backoff(draft: &mut Draft) -> Option<Change> {
     let names: Vec<String> = retrying.map(|source| source.name.clone()).collect();
     let mut has_changed = false;
     for name in names {
-        let backoff = &mut draft.setup.extensions_mut().clients.entry(name).or_default().backoff;
+        let backoff = &mut draft.setup.client_networks.entry(name).or_default().backoff;
         has_changed |= backoff.is_none();
         backoff.get_or_insert(Backoff::new(SimDuration::from_millis(200)));
     }

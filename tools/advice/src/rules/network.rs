@@ -2,8 +2,7 @@
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
-use sim_core::model::{FaultKind, Failure, Fault, HostId, NetworkSpec, Packets, Subnet, SubnetSpec, SwarmPort, TransportProtocol};
-use sim_core::compat::notes::fault_of;
+use sim_core::model::{Fault, Failure, HostId, NetworkSpec, Packets, Subnet, SubnetSpec, SwarmPort, TransportProtocol};
 use sim_core::model::setup::by_image::has_image_key;
 use sim_core::kernel::{Ppm, SimDuration};
 use sim_core::model::command::{DockerCommand, NetworkCommand, NetworkReference, StackCommand};
@@ -70,8 +69,8 @@ pub(crate) const OPEN_ESP: Rule = Rule {
 fn let_through(draft: &mut Draft, is_wanted: fn(Packets) -> bool) -> Option<Change> {
     let mut change = None;
     for index in 0..draft.setup.timeline.len() {
-        if let Some(FaultKind::BlockPackets(rule)) =
-            fault_of(&draft.setup.timeline[index].stimulus, draft.setup.extensions())
+        if let Some(Fault::BlockPackets(rule)) =
+            draft.setup.timeline[index].stimulus.fault().cloned()
             && is_wanted(rule.packets)
         {
             change = Some(Change::LetThrough(rule.packets));

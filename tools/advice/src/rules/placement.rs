@@ -63,7 +63,7 @@ fn reserve_memory(draft: &mut Draft) -> Option<Change> {
 
 /// The bytes that a task uses, if it reserves fewer. For a leak without a ceiling, those at its start.
 fn unreserved_use(spec: &ServiceSpec, setup: &Setup) -> Option<u64> {
-    let memory = setup.extensions().memory_of(&spec.task.container.image);
+    let memory = setup.memory_of(&spec.task.container.image);
     let used = memory.ceiling.unwrap_or(memory.initial);
     let reservations = spec.task.resources.as_ref().and_then(|resources| resources.reservations.as_ref());
     (used > reservations.map_or(0, |reserved| reserved.memory_bytes.unsigned_abs())).then_some(used)

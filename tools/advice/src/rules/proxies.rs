@@ -40,7 +40,7 @@ impl Proxy {
             let existing = existing.filter(|create| create.spec.annotations.name == source.service);
             let container =
                 &draft.definitions_of(&source.service).chain(existing).next()?.spec.task.container;
-            let setup = draft.setup.extensions().proxy_of(&container.image)?.clone();
+            let setup = draft.setup.proxy_of(&container.image)?.clone();
             let interval = poll_interval(&setup, container);
             let reads_swarm_labels = Reviewer::new(&setup, container).settings().reads_swarm_labels;
             let service = source.service.clone();
@@ -51,7 +51,7 @@ impl Proxy {
 
     /// Puts the edited proxy into a draft, and describes that beside the settings of the service behind it.
     fn edit(self, draft: &mut Draft, settings: Vec<Setting>, what: &str) -> Change {
-        draft.setup.extensions_mut().proxies.insert(image_key(&self.image).into_owned(), self.setup);
+        draft.setup.proxies.insert(image_key(&self.image).into_owned(), self.setup);
         Change::BehindProxy { settings, what: format!("{what} for {}", self.service) }
     }
 }

@@ -148,7 +148,7 @@ fn higher_memory_limit(draft: &mut Draft) -> Option<Change> {
 fn peak_memory(draft: &Draft) -> Option<i64> {
     let mut peak = 0;
     for spec in draft.versions() {
-        let memory = draft.setup.extensions().memory_of(&spec.task.container.image);
+        let memory = draft.setup.memory_of(&spec.task.container.image);
         peak = peak.max(if memory.growth_per_hour == 0 { memory.initial } else { memory.ceiling? });
     }
     i64::try_from(peak).ok()

@@ -12,7 +12,6 @@ use sim_core::metrics::impact::ServiceImpact;
 use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter};
 use sim_core::metrics::obstacles::{ObstacleTime, Recovery, Trigger, UpdateOutcome, UpdateReaction, UpdateRecord};
 use sim_core::invariants::Exception;
-use sim_core::record::events::Faults;
 use sim_core::kernel::{SortIndirect, SimDuration, SortedMap};
 use sim_core::model::explanation::PlacementOutcome;
 use sim_core::model::fact::NeedReaction;

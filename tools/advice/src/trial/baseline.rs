@@ -15,8 +15,7 @@ use sim_core::metrics::impact::{LatencyRise, RequestOutcomes, ServiceImpact};
 use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::model::obstacle::ObstacleKind;
 use sim_core::metrics::counterfactual::Counterfactual;
-use sim_core::model::{Event, DataEvent, Fact, NodeId, ObjectId, OomScope, ServiceSpec, Setup, TaskSpec, TrafficId, UpdateState};
-use sim_core::record::events::{Events, Faults};
+use sim_core::model::{Fact, DataEvent, NodeId, ObjectId, OomScope, ServiceSpec, Setup, TaskSpec, TrafficId, UpdateState};
 use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::record::Existence;
@@ -239,8 +238,8 @@ fn nodes_by_service(recording: &Recording) -> SortedMap<&str, SortedSet<NodeId>>
 /// The nodes whose kernel has killed a program because the host had no memory left.
 fn nodes_out_of_memory(recording: &Recording) -> SortedSet<NodeId> {
     let mut nodes = SortedSet::new();
-    for record in recording.further_events() {
-        if let Event::OutOfMemory(kill) = record.fact
+    for record in recording.details() {
+        if let Fact::OutOfMemory(kill) = &record.fact
             && kill.scope == OomScope::Host
         {
             nodes.extend(recording.census.task(kill.task).and_then(|task| task.node));

@@ -41,8 +41,8 @@ fn changed_keys(image: &str, original: &Setup, edited: &Setup) -> Vec<String> {
     if new.stop != old.stop {
         keys.push(format!("`stop: {}`", new.stop));
     }
-    let on_stop = edited.extensions().on_stop_of(image);
-    if on_stop != original.extensions().on_stop_of(image) || new.ignores_stop != old.ignores_stop {
+    let on_stop = edited.on_stop_of(image);
+    if on_stop != original.on_stop_of(image) || new.ignores_stop != old.ignores_stop {
         keys.push(if on_stop == OnStop::Finish { "`on_stop: finish`" } else { "no `on_stop`" }.to_owned());
     }
     if new.ignores_stop != old.ignores_stop {

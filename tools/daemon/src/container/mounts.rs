@@ -59,7 +59,7 @@ impl MountPoint {
                 ..point(mount.kind, expand(&mount.source), expand(&mount.target))
             });
         }
-        let image = view.setup().extensions().data_of(&spec.image);
+        let image = view.setup().data_of(&spec.image);
         for path in image.into_iter().flat_map(|image| &image.volumes) {
             if points
                 .iter()

@@ -59,7 +59,7 @@ pub(super) fn join(mut call: Call<'_>) -> Result<Reply, Response> {
         field_mut(&mut body, "AdvertiseAddr").and_then(|address| address.as_str()).unwrap_or_default();
     let advertising = format!("swarm join --advertise-addr {}{rest}", quote(address));
     let parsed = parse_command(call.state.cluster(), &advertising, None).ok();
-    let adopted = parsed.and_then(|parsed| adopted_address(call.state.cluster(), call.host, &parsed.command));
+    let adopted = parsed.and_then(|parsed| adopted_address(call.state.cluster(), call.host, &parsed));
     let line = if adopted.is_some() { advertising } else { format!("swarm join{rest}") };
     call.send(&line, None, Success::Empty(200))
 }

@@ -2,12 +2,11 @@
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
-use docker_commands::ParsedCommand;
 use scenarios::cluster::{Cluster, SimTime};
 use scenarios::lab::{self, Performed};
 use scenarios::{Scenario, ScenarioErrors, edit};
 use serde_json::json;
-use sim_core::model::{HostId, Setup};
+use sim_core::model::{HostId, Setup, DockerCommand};
 use sim_core::record::Keep;
 
 use super::NANOSECOND;
@@ -40,7 +39,7 @@ pub(super) enum Action {
         address: Option<Ipv4Addr>,
         line: String,
         input: Option<String>,
-        command: Box<ParsedCommand>,
+        command: Box<DockerCommand>,
     },
     /// A valid fault, as a scenario file has it between the braces after `fault:`.
     Fault(String),
@@ -60,7 +59,7 @@ impl Entry {
                     cluster.adopt_address(*address);
                 }
                 performed.command =
-                    Some(cluster.send_parsed(Some(*host), line, ParsedCommand::clone(command)));
+                    Some(cluster.send_command(Some(*host), line, DockerCommand::clone(command)));
             }
             Action::Fault(text) => cluster.fault(text).expect("the script has only valid faults"),
             Action::Shell(action) => performed = action.apply(cluster),

@@ -320,8 +320,8 @@ fn update_events(model: &Model) -> Vec<Event> {
 /// True if the image of a service needs other services, or forwards requests to them.
 fn depends_on_others(model: &Model, service: &Service) -> bool {
     let image = &service.spec.task.container.image;
-    let needs = model.setup.extensions().needs_of(image);
-    !needs.start.is_empty() || !needs.health.is_empty() || model.setup.extensions().proxy_of(image).is_some()
+    let needs = model.setup.needs_of(image);
+    !needs.start.is_empty() || !needs.health.is_empty() || model.setup.proxy_of(image).is_some()
 }
 
 /// The hosts in groups with the same role and the same tasks. The leader is alone.

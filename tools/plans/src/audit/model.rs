@@ -17,9 +17,7 @@ use trials::{Base, bring_up, remaining_obstacles, serving_replicas, start_cluste
 
 use super::dead::{self, LongRun, Symptom, TaskFailure};
 use super::seeds::SeededBases;
-pub(super) use super::service::Service;
 use super::settings::SettingsProblem;
-pub(super) use super::site::Site;
 use super::site::sites;
 use super::start::{Input, Start};
 use super::{sharing, trial};
@@ -30,6 +28,8 @@ use crate::specs::existing;
 use crate::trial::eligible_nodes;
 use crate::trial::exits::has_ended_unhealthy;
 use crate::words::Names;
+pub(super) use super::service::Service;
+pub(super) use super::site::Site;
 
 /// The settled cluster from which all trials fork, with its hosts, services and sites.
 pub(super) struct Model {
@@ -117,11 +117,11 @@ impl Model {
         let concealed = SiteModel::of("", &existing_services(&setup), &setup, &input.hints);
         let sites = sites(&concealed);
         // Gossip takes every task to every node, which only requests and programs that look for others notice.
-        let is_gossip_noticed = !sites.is_empty() || !setup.extensions().needs.is_empty();
+        let is_gossip_noticed = !sites.is_empty() || !setup.needs.is_empty();
         setup.without_gossip = is_large || !is_gossip_noticed;
         setup.expects_traffic = !setup.without_gossip;
         for site in &sites {
-            setup.extensions_mut().urls.extend(site.url.clone().map(|url| (site.source.clone(), url)));
+            setup.urls.extend(site.url.clone().map(|url| (site.source.clone(), url)));
         }
         let poll = concealed.entrances.iter().filter_map(|source| Some(source.route()?.poll)).max();
         let warm_up = warm_up_time(&setup, poll);
@@ -362,7 +362,7 @@ fn settled_cluster(setup: &Arc<Setup>, warm_up: SimDuration, keep: Keep) -> Resu
     bring_up(&mut cluster);
     cluster.run_for(warm_up + secs(1));
     let managers_down =
-        setup.managers().filter(|host| setup.extensions().initial_state.down.contains(host)).count();
+        setup.managers().filter(|host| setup.initial_state.down.contains(host)).count();
     if cluster.leader().is_none() || managers_down * 2 >= setup.managers().count() {
         return Err(PlanError::refused(
             "the swarm has no leader, because too many of its managers are down",
@@ -422,7 +422,7 @@ fn services(
         let spec = &stored.spec;
         let profile = profiles.get(name)?;
         let container = &spec.task.container;
-        let second_writer = setup.extensions().data_of(&container.image).and_then(|data| data.second_writer);
+        let second_writer = setup.data_of(&container.image).and_then(|data| data.second_writer);
         let hosts = trial::hosts_of(cluster, name);
         let eligible: Vec<String> =
             eligible_nodes(stored, store, view.seed()).map(|node| name_of(node.host)).collect();

@@ -372,7 +372,7 @@ fn health_command(service: &Service) -> &'static str {
 /// The flags that mount a named volume at each data path of the image that has none. None if the paths are not known.
 fn volume_flags(model: &Model, name: &str, service: &Service) -> Option<String> {
     let container = &service.spec.task.container;
-    let data = model.setup.extensions().data_of(&container.image)?;
+    let data = model.setup.data_of(&container.image)?;
     let is_mounted =
         |path: &str| container.mounts.iter().any(|mount| mount.target == path && !mount.source.is_empty());
     let mut flags = String::new();

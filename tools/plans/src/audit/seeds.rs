@@ -261,7 +261,7 @@ impl Model {
 
     /// True if a trial with or without users has the gossip of the first trials. Programs that look for others need it anyway.
     fn is_complete(&self, has_users: bool) -> bool {
-        has_users || self.setup.without_gossip || !self.setup.extensions().needs.is_empty()
+        has_users || self.setup.without_gossip || !self.setup.needs.is_empty()
     }
 
     /// Brings the cluster up with a seed. Unless it `is_complete`, it has no gossip, and gets no requests.

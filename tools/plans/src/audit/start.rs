@@ -161,11 +161,11 @@ impl Start {
         images_file: Option<&ImagesFile>,
     ) -> Result<(Self, Setup), PlanError> {
         let mut with_values = parse(&input.dump.to_scenario(Values::Keep).text)?;
-        with_values.extensions_mut().shared_folders = input.stated.shared_folders();
+        with_values.shared_folders = input.stated.shared_folders();
         let specs: Vec<ServiceSpec> = existing(&with_values).map(|create| create.spec.clone()).collect();
         input.assumptions.assume_shared_folders(&mut with_values, &specs);
         checks::evaluate_in(&mut with_values);
-        let shared_folders = &with_values.extensions().shared_folders;
+        let shared_folders = &with_values.shared_folders;
         let mut file = scenario_of(&concealed_dump(input, &with_values));
         checks::evaluate_in_scenario(&mut file["cluster"]);
         if !shared_folders.is_empty() {
@@ -278,7 +278,7 @@ impl Start {
     /// The set-up for all trials.
     pub(super) fn setup(&self) -> Result<Setup, PlanError> {
         let mut setup = parse(&format!("name: audit\n{}", self.text(&|_| true)))?;
-        self.statements.store_in(setup.extensions_mut());
+        setup.statements.add(&self.statements);
         Ok(setup)
     }
 }

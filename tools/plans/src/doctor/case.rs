@@ -185,7 +185,6 @@ impl<'a> Case<'a> {
         self.copy
             .as_ref()?
             .setup
-            .extensions()
             .data_of(&self.spec(service)?.task.container.image)?
             .second_writer
     }
@@ -194,7 +193,7 @@ impl<'a> Case<'a> {
     pub(super) fn has_one_writer(&self, service: &ServiceHistory<'_>) -> bool {
         let has_data = |(spec, copy): (&ServiceSpec, &ClusterCopy)| {
             let container = &spec.task.container;
-            let data = copy.setup.extensions().data_of(&container.image);
+            let data = copy.setup.data_of(&container.image);
             WritableMount::of(spec).is_some() && data.is_some_and(|data| !data.paths_of(container).is_empty())
         };
         self.second_writer(service.name()).is_some_and(|behaviour| behaviour != SecondWriter::Shares)
@@ -239,7 +238,7 @@ impl<'a> Case<'a> {
         let container = &spec.task.container;
         let runs_image_default =
             container.command.is_empty() && container.args.first().is_none_or(|word| word.starts_with('-'));
-        let data = self.copy.as_ref().and_then(|copy| copy.setup.extensions().data_of(&container.image));
+        let data = self.copy.as_ref().and_then(|copy| copy.setup.data_of(&container.image));
         // A name alone does not make the end of a task a failure.
         profile.users.as_ref().is_some_and(|clue| !matches!(clue, Clue::Word(_)))
             || data.is_some_and(|data| !data.paths_of(container).is_empty())

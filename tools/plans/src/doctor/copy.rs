@@ -33,15 +33,15 @@ impl ClusterCopy {
         let images = setup.images.clone();
         known_images::describe(&mut setup, &specs, &|_| false);
         setup.images = images;
-        setup.extensions_mut().memory.clear();
-        setup.extensions_mut().needs.clear();
+        setup.memory.clear();
+        setup.needs.clear();
         let nodes = node_names(&dump.nodes)
             .into_iter()
             .filter_map(|(id, name)| Some((setup.host(&name)?, id.to_owned())))
             .collect();
         let mut bare_setup = setup.clone();
         bare_setup.initial.existing = Default::default();
-        bare_setup.extensions_mut().initial_state = Default::default();
+        bare_setup.initial_state = Default::default();
         let profiles = Profiles::of(&Vec::from_iter(existing(&setup)), &setup);
         Some(ClusterCopy { profiles, base: Base::new(start(setup.clone())), setup, bare_setup, nodes })
     }
@@ -68,7 +68,7 @@ pub(super) fn start_with_seed(mut setup: Setup, seed: u64) -> Cluster {
         setup.settings.ties = Ties::Seeded;
     }
     if setup.without_gossip {
-        setup.extensions_mut().proxies.clear();
+        setup.proxies.clear();
     }
     start_cluster(Arc::new(setup), seed, Keep::Nothing)
 }

@@ -111,7 +111,7 @@ impl<'c, 'a> Group<'c, 'a> {
             (true, false) => "",
         };
         let candidate = Candidate::new(text.into() + order, commands).changing(move |setup| {
-            setup.extensions_mut().initial_state.failures.retain(|name, _| !names.contains(name))
+            setup.initial_state.failures.retain(|name, _| !names.contains(name))
         });
         let candidate = if assumption.is_empty() { candidate } else { candidate.assuming(assumption) };
         Candidate { assumes_success: true, ..candidate }

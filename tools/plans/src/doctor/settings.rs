@@ -113,7 +113,7 @@ fn assume_program(group: &Group<'_, '_>, obstacle: ObstacleKind, setup: &mut Set
         let initial = limit.saturating_add(limit / 2).max(earlier / 5 * 4).max(MEMORY_USE_MIN).unsigned_abs();
         let Some(spec) = group.case.spec(&service.spec.name) else { return true };
         let image = image_key(&spec.task.container.image).into_owned();
-        setup.extensions_mut().memory.entry(image).or_default().initial = initial;
+        setup.memory.entry(image).or_default().initial = initial;
     }
     matches!(obstacle, ObstacleKind::Unhealthy | ObstacleKind::OutOfMemory)
 }

@@ -297,7 +297,7 @@ fn is_worsened(finding: &ReportedFinding, evidence: &Evidence<'_>, baseline: &Ru
     let before = outcomes_of(finding, baseline);
     let Some(service) = service_of(finding, evidence).filter(|_| !before.is_empty()) else { return true };
     // A service that the change leaves alone, or that waits for others, suffers from the change of another one.
-    let waits = !evidence.runs.prepared.setup.extensions().needs_of(&service.image).is_empty();
+    let waits = !evidence.runs.prepared.setup.needs_of(&service.image).is_empty();
     let causes =
         if is_touched(service) && !waits { std::slice::from_ref(service) } else { evidence.services };
     if !causes.iter().any(|service| changes_rollout(service, evidence.runs)) {
@@ -323,7 +323,7 @@ fn changes_rollout(service: &ServicePlan, runs: &Runs<'_>) -> bool {
     let old = &before.task.container.image;
     let new = &after.task.container.image;
     let profile = |image| runs.prepared.setup.images.profile(image, HostId(0));
-    let needs = |image| runs.prepared.setup.extensions().needs_of(image);
+    let needs = |image| runs.prepared.setup.needs_of(image);
     service.fields.iter().any(is_for_rollout)
         || needs(old) != needs(new)
         || runs.prepared.described_images.contains(new) && profile(old) != profile(new)

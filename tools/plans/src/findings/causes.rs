@@ -8,9 +8,7 @@ use sim_core::model::{Failure, HostId, OomKill, OomScope, ProxyProblem, PublishM
 use crate::inputs::assumed::proxy_name;
 use crate::specs::{check_always_passes, has_check};
 use crate::trial::exits::{UnseenKill, profiles, time_to_hang};
-use crate::trial::{
-    Action, Blockage, Cause, ENTRY_CHECK, End, NodeReason, Runs, ServiceOutcome, ServicePlan, WayOutcome,
-};
+use crate::trial::{Action, Blockage, Cause, ENTRY_CHECK, End, NodeReason, Runs, ServiceOutcome, ServicePlan, WayOutcome};
 use crate::words::{key, list, memory, obstacle_name, plain, span, time_spent, variable_name};
 
 /// Why docker shows no error for tasks that fail their health check.
@@ -91,7 +89,6 @@ pub(super) fn of_idle_program(runs: &Runs<'_>, outcome: &ServiceOutcome) -> Opti
     let setup = &runs.prepared.setup;
     let image = &outcome.after.as_ref()?.task.container.image;
     let needs: Vec<String> = setup
-        .extensions()
         .needs_of(image)
         .start
         .iter()

@@ -218,7 +218,6 @@ impl<'a> ConfiguredService<'a> {
         let data_behaviour = self.context.own_data.get(container).or(self
             .context
             .setup
-            .extensions()
             .data_of(&container.image));
         data_behaviour.filter(|_| !spec.mode.is_job())
     }

@@ -102,6 +102,6 @@ impl<'a> ConfiguredService<'a> {
 /// True if `image` does not start on data that `writer`, another version of it, has written. `None` if that is not
 /// known.
 pub(crate) fn refuses_data(setup: &Setup, image: &str, writer: &str) -> Option<bool> {
-    let data = setup.extensions().data_of(image).filter(|_| image_name(writer) == image_name(image))?;
+    let data = setup.data_of(image).filter(|_| image_name(writer) == image_name(image))?;
     Some(!data.reads.allows(data.version_of(image)?, data.version_of(writer.split('@').next()?)?))
 }

@@ -7,7 +7,7 @@ use crate::words::Names;
 
 /// Lets the commands of health checks decide when they pass.
 pub(crate) fn evaluate_in(setup: &mut Setup) {
-    setup.extensions_mut().evaluates_checks = true;
+    setup.evaluates_checks = true;
 }
 
 /// Adds the setting that evaluates the commands of health checks to the `cluster` of a scenario.

@@ -15,7 +15,6 @@ impl OwnData {
         let alone = |spec: &ServiceSpec| {
             let container = &spec.task.container;
             setup
-                .extensions()
                 .data_of(&container.image)
                 .filter(|data| data.paths.is_empty() && known.contains(&container.image))?;
             let empty =
@@ -23,7 +22,7 @@ impl OwnData {
             let mut setup = empty.expect("it is valid").setup;
             known_images::describe(&mut setup, std::slice::from_ref(spec), &|_| false);
             let behaviour =
-                setup.extensions().data_of(&container.image).filter(|data| !data.paths.is_empty())?;
+                setup.data_of(&container.image).filter(|data| !data.paths.is_empty())?;
             Some((container.clone(), behaviour.clone()))
         };
         OwnData(specs.iter().filter_map(alone).collect())

@@ -119,7 +119,7 @@ impl Prepared {
             .services
             .iter()
             .find(|service| service.create.spec.annotations.name == name)?;
-        let state = &self.setup.extensions().initial_state;
+        let state = &self.setup.initial_state;
         let has = |index: usize, flag| {
             state.tasks.get(&(name.to_owned(), index)).is_some_and(|task| task.flags.contains(&flag))
         };

@@ -22,13 +22,11 @@ use stacks::{Client, Stack, StackFile};
 use crate::error::PlanError;
 use crate::fields::differences;
 use crate::inputs::assumed::{self, NodeSize, is_same, provide_prerequisites};
-use crate::inputs::data_nodes;
+use crate::inputs::{data_nodes, releases, self, Basis, Inputs, Prepared, Sides};
 use crate::inputs::local::LocalParts;
 use crate::inputs::nearby::NearbyFiles;
 use crate::inputs::own_data::OwnData;
-use crate::inputs::releases;
 use crate::inputs::stated::{self, ClusterFlags, StatedCluster};
-use crate::inputs::{self, Basis, Inputs, Prepared, Sides};
 use crate::specs::{existing, existing_and_older};
 use crate::words::{belongs, key, list};
 
@@ -104,7 +102,7 @@ impl Question<'_> {
         deploy.resolve_image = stated.resolve_image();
         was.iter_mut().for_each(|was| was.resolve_image = deploy.resolve_image);
         let mut setup = self.cluster(&stated, &mut basis, dump.as_ref(), &[Some(&deploy), was.as_ref()])?;
-        statements.store_in(setup.extensions_mut());
+        setup.statements.add(&statements);
         let pins = match self.cluster {
             Target::Nodes { .. } => provide_prerequisites(
                 &mut setup,
@@ -332,8 +330,8 @@ impl Question<'_> {
                 };
                 basis.versions = dump.services.iter().map(version).collect();
                 let mut setup = scenario.setup;
-                setup.extensions_mut().shared_folders = stated.shared_folders();
-                for failure in setup.extensions_mut().initial_state.failures.values_mut().flatten() {
+                setup.shared_folders = stated.shared_folders();
+                for failure in setup.initial_state.failures.values_mut().flatten() {
                     if let FailureEnd::Rejected(error) | FailureEnd::NotStarted(error) = &mut failure.end {
                         *error = Secret::new(&*error).task_error();
                     }
@@ -444,7 +442,7 @@ fn specs_with_requests<'a>(
 
 /// The known images that no `requested` service runs. Empty if any program needs another service, which may run one of them.
 fn uncalled_images(setup: &Setup, known_images: &[String], requested: &[&ServiceSpec]) -> Vec<String> {
-    if setup.extensions().needs.values().any(|needs| !needs.is_empty()) {
+    if setup.needs.values().any(|needs| !needs.is_empty()) {
         return Vec::new();
     }
     let is_called = |image: &str| requested.iter().any(|spec| spec.task.container.image == image);

@@ -12,7 +12,7 @@ use crate::unknown::Unknown;
 pub(crate) fn lacking(setup: &Setup, spec: &ServiceSpec, unknown: &Unknown) -> Option<DataBehaviour> {
     let container = &spec.task.container;
     let mut data =
-        setup.extensions().data_of(&container.image).filter(|data| !data.paths.is_empty())?.clone();
+        setup.data_of(&container.image).filter(|data| !data.paths.is_empty())?.clone();
     data.requires =
         known_images::of_reference(&container.image)?.required_variables().map(str::to_owned).collect();
     // A missing `env_file` may have any variable, and one without a value gets that of the client.
@@ -58,7 +58,7 @@ pub(crate) fn apply(
         if !lacking_specs.iter().any(|spec| has_run(spec) || may_find_data(setup, spec, &data))
             && others.all(|spec| data.missing_variable(&spec.task.container).is_none())
         {
-            setup.extensions_mut().data.insert(image_key(image).into_owned(), data);
+            setup.data.insert(image_key(image).into_owned(), data);
         }
     }
 }
@@ -67,7 +67,7 @@ pub(crate) fn apply(
 pub(crate) fn known_entries(setup: &Setup, specs: &[ServiceSpec]) -> Map<String, Value> {
     let mut entries = known_images::entries_for(setup, specs);
     for (image, entry) in &mut entries {
-        if let Some(data) = setup.extensions().data_of(image).filter(|data| !data.requires.is_empty()) {
+        if let Some(data) = setup.data_of(image).filter(|data| !data.requires.is_empty()) {
             entry["data"]["requires"] = data.requires.clone().into();
         }
     }

@@ -33,7 +33,7 @@ pub(super) fn assume<'a>(
     setup: &mut Setup,
     specs: impl IntoIterator<Item = &'a ServiceSpec>,
 ) -> Option<Assumption> {
-    if !setup.extensions().shared_folders.is_empty() {
+    if !setup.shared_folders.is_empty() {
         return None;
     }
     let mut folders = SortedSet::new();
@@ -44,7 +44,7 @@ pub(super) fn assume<'a>(
     }
     let names = Names(None).any(&folders)?;
     let subjects: Vec<String> = folders.into_iter().collect();
-    setup.extensions_mut().shared_folders.clone_from(&subjects);
+    setup.shared_folders.clone_from(&subjects);
     let text = format!("Assumed from the name to be shared by all nodes: {names}.");
     (setup.hosts.len() > 1).then_some(Assumption { code: CODE, subjects, text })
 }

@@ -52,7 +52,7 @@ pub(super) fn on_single_node(
     }
     let inputs = Inputs { cluster: Some(ClusterFlags::nodes(1, 0)), ..options.inputs.clone() };
     let mut prepared = question.prepare(options.images.as_ref(), &inputs, NodeSize::AsNeeded).ok()?;
-    Arc::make_mut(&mut prepared.setup).extensions_mut().on_stop.extend(options.on_stop.clone());
+    Arc::make_mut(&mut prepared.setup).on_stop.extend(options.on_stop.clone());
     let mut runs = Runs::new(&prepared, Meter::SILENT);
     runs.add([1]);
     let is_stuck = |runs: &Runs<'_>, name: &str| runs.of(name).any(|run| matches!(run.end, End::Stuck(_)));

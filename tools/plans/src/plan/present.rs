@@ -44,7 +44,7 @@ pub(super) fn diagnoses(dump: &Dump) -> Vec<Diagnosis> {
 
 /// Assumes that failing programs work if the deployment lets them reach more: a network, or a service that they name.
 pub(super) fn assume_callers_recover(prepared: &mut Prepared, diagnoses: &[Diagnosis]) {
-    if prepared.setup.extensions().initial_state.failures.is_empty() {
+    if prepared.setup.initial_state.failures.is_empty() {
         return;
     }
     free_addresses(prepared);
@@ -62,7 +62,7 @@ pub(super) fn assume_callers_recover(prepared: &mut Prepared, diagnoses: &[Diagn
         };
         callers.extend(diagnoses.iter().filter(is_back).flat_map(|diagnosis| &diagnosis.callers));
     }
-    let state = &prepared.setup.extensions().initial_state;
+    let state = &prepared.setup.initial_state;
     for service in &prepared.setup.initial.existing.services {
         let name = &service.create.spec.annotations.name;
         let is_failing = |index| {
@@ -80,7 +80,7 @@ pub(super) fn assume_callers_recover(prepared: &mut Prepared, diagnoses: &[Diagn
             prepared.recovering.insert(name.clone(), working.count() as u64);
         }
     }
-    let failures = &mut Arc::make_mut(&mut prepared.setup).extensions_mut().initial_state.failures;
+    let failures = &mut Arc::make_mut(&mut prepared.setup).initial_state.failures;
     for (_, of_service) in failures.iter_mut().filter(|(name, _)| callers.contains(name)) {
         of_service.retain(|failure| failure.depends_on != FailureScope::Container);
     }
@@ -100,7 +100,7 @@ fn forget_doubtful_writers(prepared: &mut Prepared) {
     };
     let services = prepared.setup.initial.existing.services.iter().filter(goes_back);
     let names: Vec<String> = services.map(|service| service.create.spec.annotations.name.clone()).collect();
-    let tasks = &mut Arc::make_mut(&mut prepared.setup).extensions_mut().initial_state.tasks;
+    let tasks = &mut Arc::make_mut(&mut prepared.setup).initial_state.tasks;
     for (_, task) in tasks.iter_mut().filter(|((name, _), _)| names.contains(name)) {
         task.flags.retain(|flag| *flag != TaskFlag::LastWriter);
     }
@@ -123,7 +123,7 @@ fn leave_failing_nodes(prepared: &mut Prepared) {
     };
     let services = setup.initial.existing.services.iter().filter(leaves);
     let names: Vec<String> = services.map(|service| service.create.spec.annotations.name.clone()).collect();
-    let failures = &mut Arc::make_mut(&mut prepared.setup).extensions_mut().initial_state.failures;
+    let failures = &mut Arc::make_mut(&mut prepared.setup).initial_state.failures;
     for (_, of_service) in failures.iter_mut().filter(|(name, _)| names.contains(name)) {
         of_service.retain(|failure| {
             matches!(failure.depends_on, FailureScope::User | FailureScope::Program | FailureScope::Limits)
@@ -139,7 +139,7 @@ fn free_addresses(prepared: &mut Prepared) {
     };
     let lacks_address = |failure: &TaskFailure| matches!(&failure.end, FailureEnd::Rejected(error) if ErrorClass::of(error) == Some(ErrorClass::NoAddress));
     if existing(&prepared.setup).any(has_fewer) {
-        let failures = &mut Arc::make_mut(&mut prepared.setup).extensions_mut().initial_state.failures;
+        let failures = &mut Arc::make_mut(&mut prepared.setup).initial_state.failures;
         failures.values_mut().for_each(|of_service| of_service.retain(|failure| !lacks_address(failure)));
     }
 }
@@ -194,7 +194,7 @@ fn judge_diagnosis(diagnosis: Diagnosis, findings: &[ReportedFinding], runs: &Ru
 
     let tasks_fail = diagnosis.topic == Topic::FailingTasks || diagnosis.hides_failure;
     let has_failed_before = related.iter().any(|finding| finding.code == kinds::failed_before::KIND.code);
-    let assumed_failures = &runs.prepared.setup.extensions().initial_state.failures;
+    let assumed_failures = &runs.prepared.setup.initial_state.failures;
     let keeps_failing =
         |name: &String| assumed_failures.get(name).is_some_and(|failures| !failures.is_empty());
     let is_assumed = match is_repaired {

@@ -105,7 +105,7 @@ impl<'a> Replay<'a> {
         let (expectation, until) = self.expectation(service, witness.proof)?;
         let mut file = scenario_of(&self.dump);
         let mut cluster = file["cluster"].take();
-        let shared_folders = &self.prepared.setup.extensions().shared_folders;
+        let shared_folders = &self.prepared.setup.shared_folders;
         if self.setup.settings.ties == Ties::Seeded {
             cluster["settings"]["ties"] = "seeded".into();
         }
@@ -255,7 +255,7 @@ impl<'a> Replay<'a> {
             Origin::Tasks { service } => traffic["from"] = service.as_str().into(),
             Origin::Calls { .. } => {}
         }
-        if let Some(url) = self.setup.extensions().urls.get(&sender.name) {
+        if let Some(url) = self.setup.urls.get(&sender.name) {
             traffic["host"] = url.host.as_str().into();
             traffic["path"] = url.path.as_str().into();
         }

@@ -7,7 +7,6 @@ use scenarios::budget::work;
 use scenarios::sites::published_ports;
 use sim_core::metrics::obstacles::ObstacleTime;
 use sim_core::record::restart_loops::RestartLoop;
-use sim_core::model::reserved::user_options;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::keys;
 use sim_core::model::{Network, Service, ServiceId, ServiceSpec, Setup, TaskId, UpdateState};
@@ -15,14 +14,8 @@ use sim_core::record::Recording;
 use sim_core::{DataNote, Store};
 use trials::Progress;
 
-use super::exits::{
-    Fate, differs_by_node, fates, is_periodic, is_slow_loop, lifetime, listens_for_a_while, memory_kill,
-    missing_need, nodes_of_ends, profiles, restart_loop, time_to_hang,
-};
-use super::progress::{
-    TaskCountHistory, allowed_nodes, eligible_nodes, free_memory, is_healthy, last_end, recent_end,
-    running_tasks, takes_tasks, time_to_converge,
-};
+use super::exits::{Fate, differs_by_node, fates, is_periodic, is_slow_loop, lifetime, listens_for_a_while, memory_kill, missing_need, nodes_of_ends, profiles, restart_loop, time_to_hang};
+use super::progress::{TaskCountHistory, allowed_nodes, eligible_nodes, free_memory, is_healthy, last_end, recent_end, running_tasks, takes_tasks, time_to_converge};
 use super::{Blockage, End, Outcome, ServiceOutcome, TaskEnd, Trial};
 use crate::fields::differences;
 use crate::inputs::assumed::as_written;
@@ -404,7 +397,7 @@ impl FinishedRun<'_> {
             self.trial.prepared.is_described(image) && !self.trial.prepared.known_images.contains(image);
         is_slow && is_described_by_user
             || time_to_hang(setup, spec).is_some()
-            || !setup.extensions().needs_of(image).start.is_empty()
+            || !setup.needs_of(image).start.is_empty()
     }
 
     /// The spec that the deployment has given a service. After a rollback, this is the spec that was undone.
@@ -460,11 +453,9 @@ impl FinishedRun<'_> {
         let wanted =
             self.trial.deploy.networks.iter().find(|spec| spec.annotations.name == network.name())?;
         let spec = &network.spec;
-        let existing_options = user_options(&spec.options);
-        let has_other_options = user_options(&wanted.options) != existing_options;
-        // IPv6 subnets are stored among the options. Dumps leave them out.
-        let has_other_ipv6 =
-            !has_other_options && spec.options != existing_options && wanted.options != spec.options;
+        let has_other_options = wanted.options != spec.options;
+        // Dumps leave IPv6 subnets out.
+        let has_other_ipv6 = !has_other_options && spec.extras != Default::default() && wanted.extras != spec.extras;
         let options = [
             ("attachable", wanted.attachable != spec.attachable),
             ("internal", wanted.internal != spec.internal),

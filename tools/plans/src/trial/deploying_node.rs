@@ -44,7 +44,7 @@ impl DeployingNodeTrial {
         let parts = LocalParts::probable(&specs, setup);
         let mut setup = setup.clone();
         parts.apply(&mut setup);
-        setup.without_gossip = setup.extensions().needs.is_empty();
+        setup.without_gossip = setup.needs.is_empty();
         setup.expects_traffic = false;
         let setup = Arc::new(setup);
         let mut cluster = Cluster::new(Arc::clone(&setup), 0, Keep::Nothing);

@@ -6,7 +6,7 @@ use sim_core::Store;
 use sim_core::record::restart_loops::{RestartLoop, tasks_by_replica};
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::setup::ImageProfile;
-use sim_core::model::{ContainerEvent, ExtendedFact, Fact, FactRecord, HostId, NeedFact, OomKill, ServiceId, ServiceSpec, Setup, TaskId, TaskState};
+use sim_core::model::{ContainerEvent, Fact, FactRecord, HostId, NeedFact, OomKill, ServiceId, ServiceSpec, Setup, TaskId, TaskState};
 use sim_core::record::Recording;
 pub(crate) use trials::{profiles, time_to_fail_check};
 
@@ -106,8 +106,8 @@ pub(crate) fn memory_kill(
 ) -> Option<OomKill> {
     let failed = store.tasks_of_service(service).filter(|task| task.status.state == TaskState::Failed);
     let latest = failed.max_by_key(|task| task.status.timestamp)?;
-    recording.extended_facts().iter().rev().find_map(|record| {
-        let ExtendedFact::OutOfMemory { kill } = &record.fact else { return None };
+    recording.details().rev().find_map(|record| {
+        let Fact::OutOfMemory(kill) = &record.fact else { return None };
         (kill.task == latest.id && !kill.is_child && record.time >= start).then_some(*kill)
     })
 }
@@ -116,8 +116,8 @@ pub(crate) fn memory_kill(
 /// fact since `start` counts.
 pub(super) fn missing_need(service: ServiceId, recording: &Recording, start: SimTime) -> Option<String> {
     let mut visited_tasks = SortedSet::new();
-    recording.extended_facts().iter().rev().take_while(|record| record.time >= start).find_map(|record| {
-        let ExtendedFact::Need { event } = &record.fact else { return None };
+    recording.details().rev().take_while(|record| record.time >= start).find_map(|record| {
+        let Fact::Need(event) = &record.fact else { return None };
         let task = recording.census.task(event.task()).filter(|task| task.service == Some(service))?;
         let is_latest_of_task = visited_tasks.insert(event.task());
         let NeedFact::Missing(need) = event else { return None };
@@ -129,7 +129,7 @@ pub(super) fn missing_need(service: ServiceId, recording: &Recording, start: Sim
 /// True if the tasks of a service are meant to do some work, exit with code 0 and be restarted later, as a cron job is. That is its
 /// role, unless its old tasks show more: `did_repeat` says whether they did so. It is `None` for a new service.
 pub(super) fn is_periodic(setup: &Setup, spec: &ServiceSpec, did_repeat: Option<bool>) -> bool {
-    let role = Role::of(&[spec], false, setup);
+    let role = reports::analysis::roles::role_of(&[spec], false, setup);
     match did_repeat.filter(|_| role.clue != Clue::Stated) {
         Some(did_repeat) => {
             did_repeat && lifetime(setup, spec).unwrap_or_default() + restart_delay(spec) >= PERIOD_MIN
@@ -160,7 +160,7 @@ pub(super) fn differs_by_node(setup: &Setup, spec: &ServiceSpec) -> bool {
 fn lifetime_with(profile: &ImageProfile, setup: &Setup, spec: &ServiceSpec) -> Option<SimDuration> {
     let image = &spec.task.container.image;
     let time_to_kill = usable_memory(setup, spec)
-        .and_then(|bytes| setup.extensions().memory_of(image).time_to_exceed(bytes.unsigned_abs()));
+        .and_then(|bytes| setup.memory_of(image).time_to_exceed(bytes.unsigned_abs()));
     let onset = profile.health.unhealthy_after.filter(|time| *time <= ONSET_MAX);
     let time_to_unhealthy = onset.zip(time_to_fail_check(setup, spec)).map(|(onset, checks)| onset + checks);
     // A command such as `sleep 1d` only keeps a container alive.
@@ -197,7 +197,7 @@ pub(crate) struct UnseenKill {
 
 /// Calculates the out-of-memory kill of a task of `spec`. `None` if there is none, or if trials show it.
 pub(crate) fn unseen_kill(setup: &Setup, spec: &ServiceSpec) -> Option<UnseenKill> {
-    let memory = setup.extensions().memory_of(&spec.task.container.image);
+    let memory = setup.memory_of(&spec.task.container.image);
     let bytes = usable_memory(setup, spec)?;
     let age = memory
         .time_to_exceed(bytes.unsigned_abs())
@@ -223,7 +223,7 @@ pub(crate) fn time_to_fill_host<'a>(
     let mut total = 0_u64;
     let mut has_leak = false;
     for spec in specs {
-        let memory = setup.extensions().memory_of(&spec.task.container.image);
+        let memory = setup.memory_of(&spec.task.container.image);
         let grown = memory.initial.saturating_add(memory.growth_per_hour / 3_600 * WAIT_MAX.as_secs());
         let bounds = memory.ceiling.into_iter().chain(memory_limit(spec).map(i64::unsigned_abs));
         total =
@@ -240,7 +240,7 @@ fn host_memories(setup: &Setup) -> impl Iterator<Item = i64> {
 /// True if the tasks of a restart loop would serve for longer than they pause.
 pub(crate) fn is_slow_loop(setup: &Setup, spec: &ServiceSpec) -> bool {
     let listens_after = setup.images.profile(&spec.task.container.image, HostId(0)).server.listens_after;
-    let grows = setup.extensions().memory_of(&spec.task.container.image).growth_per_hour > 0;
+    let grows = setup.memory_of(&spec.task.container.image).growth_per_hour > 0;
     lifetime(setup, spec).or(grows.then_some(WAIT_MAX))
         > Some(restart_delay(spec) + listens_after.times(2) + REPORT_TIME)
 }

@@ -96,7 +96,7 @@ fn is_fate_certain(trial: &Trial<'_>, service: &Service, cluster: &Cluster, star
     let (Some(store), spec) = (cluster.store(), &service.spec) else { return false };
     let may_end = restart_policy(&spec.task).max_attempts > 0
         || differs_by_node(&trial.setup, spec)
-        || !trial.setup.extensions().needs_of(&spec.task.container.image).is_empty()
+        || !trial.setup.needs_of(&spec.task.container.image).is_empty()
         || service.previous_spec.as_ref().is_some_and(|old| lifetime(&trial.setup, old).is_some());
     // On another node, a task may find other data or more memory.
     let may_move = eligible_nodes(service, store, trial.seed).nth(1).is_some();

@@ -199,7 +199,7 @@ pub(crate) fn working<'a>(
     cluster.store().into_iter().flat_map(move |store| {
         store.tasks_of_service(id).map(|task| &**task).filter(move |task| {
             let host = task.node.and_then(|node| store.node(node)).map(|node| node.host);
-            let failure = host.and_then(|host| setup.extensions().initial_state.failure(task, host, setup));
+            let failure = host.and_then(|host| setup.initial_state.failure(task, host, setup));
             let lasts = failure.is_none_or(|failure| !matches!(failure.end, FailureEnd::Exit { .. }));
             task.status.state == TaskState::Running && task.desired_state <= TaskState::Complete && lasts
                 || runs_once

@@ -6,7 +6,7 @@ use sim_core::model::command::StackDeploy;
 use sim_core::model::details::DockerError;
 use sim_core::model::spec::{Mount, MountKind};
 use sim_core::model::template::{self, TemplateError, TemplateValues};
-use sim_core::model::{ContainerSpec, DataEvent, DataFact, ExtendedFact, Fact, HostId, Labels, ProxyFact, ProxyProblem, Setup, Task};
+use sim_core::model::{ContainerSpec, DataEvent, DataFact, Fact, HostId, Labels, ProxyFact, ProxyProblem, Setup, Task};
 use sim_core::record::Recording;
 
 use super::Trial;
@@ -102,11 +102,11 @@ fn conceal_errors(recording: &mut Recording, programs: &[Secret], deploy: &Stack
 
 /// Conceals the `addresses` of volumes, and the labels and values that proxies complain about.
 fn conceal_data_and_proxy_facts(recording: &mut Recording, addresses: &[Secret]) {
-    let (extended_facts, notes) = quoting_facts(recording);
-    for record in extended_facts {
-        if let ExtendedFact::Data(fact) = &mut record.fact {
+    let (facts, notes) = quoting_facts(recording);
+    for record in facts {
+        if let Fact::Data(fact) = &mut record.fact {
             conceal_addresses(fact, addresses);
-        } else if let ExtendedFact::Proxy(ProxyFact::Notices { problem, name, .. }) = &mut record.fact {
+        } else if let Fact::Proxy(ProxyFact::Notices { problem, name, .. }) = &mut record.fact {
             // Other complaints quote only names.
             if [ProxyProblem::InvalidValue, ProxyProblem::NotSimulated].contains(problem) {
                 *name = Secret::new(&**name).proxy_setting().into();

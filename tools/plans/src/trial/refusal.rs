@@ -4,7 +4,7 @@ use std::fmt;
 use scenarios::Cluster;
 use scenarios::cluster::CommandFailure;
 use sim_core::model::command::{StackCommand, StackDeploy};
-use sim_core::model::details::{Action, DockerError, ErrorKind, ErrorReason, ObjectChange, ObjectKind};
+use sim_core::model::details::{DockerError, ErrorKind, ErrorReason, ObjectChange, ObjectKind};
 use sim_core::model::{ConstraintError, DockerCommand};
 
 use super::quotations;

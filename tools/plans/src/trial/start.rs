@@ -2,7 +2,7 @@
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use scenarios::Cluster;
-use sim_core::kernel::SortedMap;
+use sim_core::kernel::{SortedMap, SimTime};
 use sim_core::model::Setup;
 use sim_core::model::command::StackDeploy;
 use sim_core::model::setup::RequestUrl;
@@ -71,7 +71,7 @@ impl StartCache {
 fn deploy_old_stack(trial: &Trial<'_>, urls: &SortedMap<String, RequestUrl>) -> Result<Cluster, Refusal> {
     let mut setup = Arc::clone(&trial.setup);
     if !urls.is_empty() {
-        Arc::make_mut(&mut setup).extensions_mut().urls.extend(urls.clone());
+        Arc::make_mut(&mut setup).urls.extend(urls.clone());
     }
     // Only facts say why requests fail.
     let mut cluster = start_cluster(setup, trial.seed, Keep::Facts);
@@ -103,12 +103,15 @@ fn pinned(was: &StackDeploy, pins: &SortedMap<String, Vec<String>>) -> StackDepl
     pinned
 }
 
-/// True if two set-ups of one plan are equal in all that trials change.
+/// True if two set-ups of one plan are equal in all but the requests that trials send, and how they are simulated.
 fn is_same_cluster(left: &Arc<Setup>, right: &Arc<Setup>) -> bool {
-    Arc::ptr_eq(left, right)
-        || left.images == right.images
-            && left.extensions() == right.extensions()
-            && left.initial == right.initial
-            && left.settings == right.settings
-            && left.hosts.values().eq(right.hosts.values())
+    let cluster = |setup: &Setup| Setup {
+        traffic: Vec::new(),
+        timeline: Vec::new(),
+        expects_traffic: false,
+        without_gossip: false,
+        until: SimTime::ZERO,
+        ..setup.clone()
+    };
+    Arc::ptr_eq(left, right) || cluster(left) == cluster(right)
 }

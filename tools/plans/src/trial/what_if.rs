@@ -138,7 +138,7 @@ fn dependencies(runs: &Runs<'_>) -> SortedSet<[String; 2]> {
         .map(|call| [call.caller, call.service])
         .collect();
     for caller in &services {
-        let needs = runs.prepared.setup.extensions().needs_of(image(&caller.spec));
+        let needs = runs.prepared.setup.needs_of(image(&caller.spec));
         let needs = needs.start.iter().map(|start_need| &start_need.need).chain(&needs.health);
         let needed = needs.filter_map(|need| directory.find(caller, &need.name));
         links.extend(
@@ -168,8 +168,8 @@ fn with_broken_images<'a>(
             .listed
             .insert(image_key(name).into_owned(), ImageSetup { profile, ..ImageSetup::default() });
         // A broken program fails whether or not it finds what it needs.
-        if !setup.extensions().needs_of(name).is_empty() {
-            setup.extensions_mut().needs.insert(image_key(name).into_owned(), Default::default());
+        if !setup.needs_of(name).is_empty() {
+            setup.needs.insert(image_key(name).into_owned(), Default::default());
         }
     }
     trial

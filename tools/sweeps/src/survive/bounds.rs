@@ -30,7 +30,7 @@ pub(super) struct Placement<'a> {
 pub(super) fn steady_services(cluster: &Cluster) -> SortedSet<String> {
     let setup = cluster.simulation().view().setup();
     let services = || cluster.store().into_iter().flat_map(|store| store.services());
-    let uses_memory = |image: &str| setup.extensions().memory_of(image) != MemoryUse::default();
+    let uses_memory = |image: &str| setup.memory_of(image) != MemoryUse::default();
     if cluster.simulation().next_stimulus_time().is_some()
         || services().any(|service| uses_memory(&service.spec.task.container.image))
     {
@@ -41,7 +41,7 @@ pub(super) fn steady_services(cluster: &Cluster) -> SortedSet<String> {
         let image = &service.spec.task.container.image;
         let ends = profiles(setup, image)
             .any(|profile| profile.exit.is_some() || profile.health.unhealthy_after.is_some());
-        let has_needs = *setup.extensions().needs_of(image) != Needs::default();
+        let has_needs = *setup.needs_of(image) != Needs::default();
         if !ends && !has_needs && !is_under_way(service, cluster) {
             steady.insert(service.name().to_owned());
         }

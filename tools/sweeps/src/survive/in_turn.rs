@@ -127,7 +127,7 @@ fn may_leave_data(cluster: &Cluster, service: &str) -> bool {
     let is_pinned =
         store.nodes().filter(|node| constraint::node_matches(&constraints, node, view.seed())).count() <= 1;
     let has_place_per_task = task.container.mounts.iter().any(|mount| mount.source.contains("{{"))
-        || view.setup().extensions().data_of(&task.container.image).is_some_and(|data| data.per_hostname);
+        || view.setup().data_of(&task.container.image).is_some_and(|data| data.per_hostname);
     let is_mounted = storages().all(|storage| matches!(storage, Storage::NamedVolume | Storage::HostPath));
     !is_pinned || has_place_per_task || !is_mounted
 }

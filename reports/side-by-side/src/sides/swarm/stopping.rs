@@ -6,7 +6,7 @@ use sim_core::model::setup::{ImageProfile, OnStop};
 use sim_core::model::spec::HealthConfig;
 use sim_core::model::{BackendEvent, ContainerEvent, Fact, HostId, PublishMode, ServiceSpec, TaskId};
 
-use sim_core::model::RunInput;
+use sim_core::model::Setup;
 use sim_core::kernel::SortIndirect;
 use sim_core::record::Existence;
 
@@ -32,7 +32,7 @@ struct Lifetime<'a> {
 
 impl<'a> Lifetime<'a> {
     /// The lifetime of a container that serves from time zero on and never ends.
-    fn new(input: &'a RunInput, recording: &'a Recording, task: TaskId, created: SimTime) -> Option<Self> {
+    fn new(input: &'a Setup, recording: &'a Recording, task: TaskId, created: SimTime) -> Option<Self> {
         let census = &recording.census;
         let entry = census.task(task)?;
         let host = census.node(entry.node?)?.host;
@@ -68,7 +68,7 @@ impl<'a> Lifetime<'a> {
 }
 
 /// The lifetimes of all containers of a run.
-fn lifetimes<'a>(input: &'a RunInput, recording: &'a Recording) -> Vec<Lifetime<'a>> {
+fn lifetimes<'a>(input: &'a Setup, recording: &'a Recording) -> Vec<Lifetime<'a>> {
     let created = recording.facts.iter().filter_map(|record| {
         if let Fact::TaskCreated { task, .. } = record.fact { Some((task, record.time)) } else { None }
     });
@@ -100,7 +100,7 @@ fn lifetimes<'a>(input: &'a RunInput, recording: &'a Recording) -> Vec<Lifetime<
         }
         let Some(lifetime) = lifetimes.get_mut(&task) else { continue };
         let keeps_answering =
-            || input.program(&lifetime.spec.task.container.image).on_stop == OnStop::KeepServing;
+            || input.on_stop_of(&lifetime.spec.task.container.image) == OnStop::KeepServing;
         if event == ContainerEvent::StopSignal && !(lifetime.has_host_port() && keeps_answering()) {
             lifetime.retires = lifetime.retires.min(time);
         } else if event == ContainerEvent::Healthy {
@@ -121,7 +121,7 @@ struct Change {
 }
 
 /// Takes the replicas whose only serving containers are stopping out of the series of each service.
-pub(super) fn discount(side: &mut Side, input: &RunInput, recording: &Recording) {
+pub(super) fn discount(side: &mut Side, input: &Setup, recording: &Recording) {
     let mut changes_by_service = SortedMap::<&str, Vec<Change>>::new();
     for lifetime in lifetimes(input, recording) {
         let Lifetime { spec, replica, retires, ends, .. } = lifetime;

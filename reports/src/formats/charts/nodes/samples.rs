@@ -2,7 +2,6 @@
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::record::events::Events;
 use sim_core::metrics::time_series::NodeSample;
 use sim_core::kernel::SimTime;
 
@@ -29,7 +28,7 @@ pub(super) struct Samples {
 impl Samples {
     /// `None` if the recording has no time series.
     pub(super) fn of(recording: &Recording) -> Option<Self> {
-        let (series, setup) = (recording.series()?, recording.setup()?);
+        let (series, setup) = (recording.series()?, &*recording.setup);
         let periods =
             periods(recording, SAMPLES_MAX.checked_div(setup.hosts.len() as u64)?.clamp(1, 2 * COLUMNS));
         let (mut hosts, mut nodes) = (Vec::new(), vec![Vec::new(); periods.len()]);

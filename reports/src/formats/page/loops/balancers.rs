@@ -5,7 +5,7 @@ use sim_core::model::setup::Origin;
 use sim_core::model::{BackendEvent, Fact, FactRecord, HostId, ObjectId, ServiceId, TaskId};
 
 use crate::Run;
-use crate::analysis::causes::{ends_container, is_fault_cause};
+use crate::analysis::causes::ends_container;
 use crate::formats::page::json::Table;
 use crate::formats::page::rows::{NONE, differences, id, number, time};
 use crate::formats::page::{Indices, emptied_balancers};
@@ -58,7 +58,7 @@ impl<'a> Balancers<'a> {
             return;
         }
         let cause = self.run.recording.fact(record.cause);
-        let cause = cause.filter(|cause| ends_container(&cause.fact) || is_fault_cause(&cause.fact));
+        let cause = cause.filter(|cause| ends_container(&cause.fact) || cause.fact.fault().is_some());
         for task in tasks.iter().copied() {
             if *event != BackendEvent::Added {
                 self.close(task, *host, record.time, cause.map(|cause| cause.time));

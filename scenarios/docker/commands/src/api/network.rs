@@ -2,7 +2,6 @@
 use std::net::{IpAddr, Ipv6Addr};
 
 use docker_api as api;
-use sim_core::model::reserved::escape_options;
 use sim_core::model::network_extras::NetworkExtras;
 use sim_core::model::{NetworkSpec, Subnet, SubnetSpec};
 
@@ -31,29 +30,29 @@ pub fn network(spec: &api::NetworkSpec) -> Result<NetworkSpec, String> {
             None => return Err(format!("invalid subnet {}: expected one such as 10.9.0.0/24", pool.subnet)),
         }
     }
-    let mut network = NetworkSpec {
+    Ok(NetworkSpec {
         annotations: annotations(&spec.name, &spec.labels),
         driver: spec.driver.clone(),
-        options: escape_options(spec.options.clone()),
+        options: spec.options.clone().into_iter().collect(),
         ingress: spec.ingress,
         attachable: spec.attachable,
         internal: spec.internal,
         ipam_driver: spec.ipam.as_ref().map_or(String::new(), |ipam| ipam.driver.clone()),
         subnets,
-    };
-    extras.add_to(&mut network);
-    Ok(network)
+        extras,
+    })
 }
 
-/// The settings that [`network`] leaves out, because only requests of the API have them.
-pub(super) fn extras(spec: &api::NetworkSpec) -> Result<NetworkExtras, String> {
-    let mut extras = NetworkExtras::default();
+/// Adds the settings that [`network`] leaves out, because only requests of the API have them.
+pub(super) fn add_extras(spec: &api::NetworkSpec, extras: &mut NetworkExtras) -> Result<(), String> {
     extras.ipv6 = spec.enable_ipv6;
     extras.config_only = spec.config_only;
     extras.config_from.clone_from(&spec.config_from.network);
     extras.ipam_options = spec.ipam.as_ref().map(|ipam| ipam.options.clone()).unwrap_or_default();
     for (index, pool) in pools(spec) {
-        extras.auxiliary_addresses.insert(index, pool.auxiliary_addresses.clone());
+        if !pool.auxiliary_addresses.is_empty() {
+ extras.auxiliary_addresses.insert(index, pool.auxiliary_addresses.clone());
+ }
         if !pool.ip_range.is_empty() {
             address_range(&pool.ip_range).ok_or_else(|| {
                 format!("invalid IP range {}: expected one such as 10.9.0.0/25", pool.ip_range)
@@ -61,7 +60,7 @@ pub(super) fn extras(spec: &api::NetworkSpec) -> Result<NetworkExtras, String> {
             extras.ip_ranges.insert(index, pool.ip_range.clone());
         }
     }
-    Ok(extras)
+    Ok(())
 }
 
 fn pools(spec: &api::NetworkSpec) -> impl Iterator<Item = (usize, &api::IpamPool)> {

@@ -1,10 +1,7 @@
 //! `--format`: templates are checked when the file is read, so that a mistake is reported before the run.
 use sim_core::client::format_fields;
 use sim_core::model::DockerCommand;
-use sim_core::model::command::{
-    ContainerCommand, FileCommand, InspectFormat, ListFormat, NetworkCommand, NodeCommand, ServiceCommand,
-    StackCommand, Template, TemplateError, TemplatePart,
-};
+use sim_core::model::command::{ContainerCommand, FileCommand, InspectFormat, ListFormat, NetworkCommand, NodeCommand, ServiceCommand, StackCommand, Template, TemplateError, FieldUse};
 
 use super::CommandError;
 
@@ -54,29 +51,16 @@ pub(super) fn check_template(
     is_list: bool,
     known: Vec<&'static str>,
 ) -> Result<(), CommandError> {
-    for part in &template.parts {
-        let path = match part {
-            TemplatePart::Value(path) | TemplatePart::Line(path) if path.names.is_empty() => {
-                let error =
-                    CommandError::value(FLAG, &path.to_string(), "the whole object has no plain text")
-                        .of_simulator();
-                return Err(error.suggesting("{{json .}}"));
-            }
-            TemplatePart::Each { list, .. } if is_list => {
-                let error = CommandError::value(
-                    FLAG,
-                    &list.to_string(),
-                    "this command prints plain texts, not lists",
-                )
-                .of_simulator();
-                return Err(error.suggesting(&format!("{{{{{list}}}}}")));
-            }
-            TemplatePart::Text(_) => continue,
-            TemplatePart::Value(path)
-            | TemplatePart::Line(path)
-            | TemplatePart::Json(path)
-            | TemplatePart::Each { list: path, .. } => path,
-        };
+    for (path, usage) in template.fields() {
+        if usage == FieldUse::Printed && path.names.is_empty() {
+            let error = CommandError::value(FLAG, &path.to_string(), "the whole object has no plain text").of_simulator();
+            return Err(error.suggesting("{{json .}}"));
+        }
+        if usage == FieldUse::Iterated && is_list {
+            let error = CommandError::value(FLAG, &path.to_string(), "this command prints plain texts, not lists").of_simulator();
+            return Err(error.suggesting(&format!("{{{{{path}}}}}")));
+        }
+
         let Some(first) = path.names.first() else { continue };
         let is_method = is_list && first == "Label" && known.contains(&"Labels");
         if !known.contains(&first.as_str()) && !is_method {
@@ -126,6 +110,8 @@ fn template(command: &DockerCommand) -> (Option<&Template>, bool) {
         | DockerCommand::File(_)
         | DockerCommand::Stack(_)
         | DockerCommand::Info
+        | DockerCommand::Volume(_)
+        | DockerCommand::Local(_)
         | DockerCommand::Container(_) => (None, false),
     }
 }

@@ -9,7 +9,6 @@ use super::log_time::{LogTime, self};
 use super::run::{InspectArgs, StandaloneArgs};
 use super::values::{Refused, refused};
 use super::{CommandError, Surroundings};
-use crate::ParsedCommand;
 use sim_core::model::standalone::{Inspected, LocalCommand};
 
 /// The keys of `--filter` that are simulated.
@@ -103,7 +102,7 @@ pub(super) struct LogFlags {
 struct Tail(Option<usize>);
 
 impl ContainerArgs {
-    pub(super) fn into_command(self, surroundings: &Surroundings<'_>) -> Result<ParsedCommand, CommandError> {
+    pub(super) fn into_command(self, surroundings: &Surroundings<'_>) -> Result<DockerCommand, CommandError> {
         Ok(match self {
             ContainerArgs::Ls(args) => args.into_command()?.into(),
             ContainerArgs::Logs(args) => args.into_command().into(),

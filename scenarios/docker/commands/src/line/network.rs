@@ -1,9 +1,7 @@
 //! `docker network ...`.
 use std::net::{IpAddr, Ipv4Addr};
 
-use crate::ParsedCommand;
 use clap::Subcommand;
-use sim_core::model::reserved::escape_options;
 use sim_core::model::standalone::{BridgeSpec, LocalCommand, NetworkRequest};
 use sim_core::model::command::{Listing, NetworkCommand};
 use sim_core::model::{Annotations, DockerCommand, NetworkSpec, Subnet, SubnetSpec};
@@ -69,7 +67,7 @@ pub(super) enum NetworkArgs {
 }
 
 impl NetworkArgs {
-    pub(super) fn into_command(self) -> Result<ParsedCommand, CommandError> {
+    pub(super) fn into_command(self) -> Result<DockerCommand, CommandError> {
         let command = match self {
             NetworkArgs::Connect { alias, ip, network, container } => {
                 let network =
@@ -122,12 +120,13 @@ impl NetworkArgs {
                 let spec = NetworkSpec {
                     annotations,
                     driver,
-                    options: escape_options(opt),
+                    options: opt.into_iter().collect(),
                     ingress,
                     attachable,
                     internal,
                     ipam_driver: String::new(),
                     subnets: with_gateways(&subnet, gateway)?,
+                    extras: Default::default(),
                 };
                 NetworkCommand::Create { spec: Box::new(spec) }
             }

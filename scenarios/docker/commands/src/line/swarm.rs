@@ -135,7 +135,8 @@ impl SwarmArgs {
                 let advertise = advertised(advertise_addr)?;
                 let change = settings.into_change();
                 let listen = own_addresses.listen(find_host)?;
-                SwarmCommand::Init { advertise, listen, availability, force_new_cluster, change }
+                let networking = networking.into_networking();
+ SwarmCommand::Init { advertise, listen, availability, force_new_cluster, change, networking, settings: None }
             }
             SwarmArgs::Join { token, advertise_addr, own_addresses, availability, remote } => {
                 let advertise = advertised(advertise_addr)?;

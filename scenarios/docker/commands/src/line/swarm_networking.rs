@@ -38,7 +38,7 @@ impl NetworkingFlags {
     }
 
     /// Zero stands for the default.
-    fn into_networking(self) -> Option<SwarmNetworking> {
+    pub(super) fn into_networking(self) -> Option<SwarmNetworking> {
         let mut networking = SwarmNetworking::DEFAULT;
         networking.data_path_port = self.data_path_port.filter(|port| *port != 0);
         networking.pools = self.default_addr_pool;
@@ -47,20 +47,6 @@ impl NetworkingFlags {
     }
 }
 
-/// The flags for networks in the line of a command, if it is a `swarm init` that has any.
-#[must_use]
-pub fn init_networking(line: &str, command: &DockerCommand) -> Option<SwarmNetworking> {
-    if !matches!(command, DockerCommand::Swarm(SwarmCommand::Init { .. })) {
-        return None;
-    }
-    let line = line.strip_prefix("api ").unwrap_or(line);
-    let (_, words) = shell::without_variables(shell::split(line).ok()?);
-    let matches = with_parser(|parser| parser.try_get_matches_from_mut(&words)).ok()?;
-    let Ok(Docker::Swarm(SwarmArgs::Init { networking, .. })) = Docker::from_arg_matches(&matches) else {
-        return None;
-    };
-    networking.into_networking()
-}
 
 /// A range of addresses in CIDR notation, such as `10.20.0.0/16`, from which a swarm can cut subnets.
 #[must_use]

@@ -23,7 +23,7 @@ fn with<T>(parse: impl FnOnce(&Surroundings<'_>) -> T) -> T {
 }
 
 fn created(line: &str) -> Box<ServiceCreate> {
-    match with(|client| parse(line, client)).map(|parsed| parsed.command) {
+    match with(|client| parse(line, client)) {
         Ok(DockerCommand::Service(ServiceCommand::Create(create))) => create,
         other => panic!("{line} is not a `service create`: {other:?}"),
     }
@@ -35,13 +35,12 @@ fn outcome(line: &str) -> String {
         Err(CommandError { problem, part, help, .. }) => {
             format!("error at `{part}`: {problem}\nhelp: {help}")
         }
-        Ok(ParsedCommand { extended: Some(command), .. }) => format!("{command:?}"),
-        Ok(ParsedCommand { command: DockerCommand::Service(ServiceCommand::Create(create)), .. }) => {
+        Ok(DockerCommand::Service(ServiceCommand::Create(create))) => {
             let bare = fields(&created("service create x"));
             let differing = fields(&create).into_iter().zip(bare).filter(|(field, bare)| field != bare);
             differing.map(|(field, _)| field).collect::<Vec<_>>().join("\n")
         }
-        Ok(ParsedCommand { command, .. }) => format!("{command:?}"),
+        Ok(command) => format!("{command:?}"),
     }
 }
 
@@ -138,7 +137,7 @@ fn every_flag_of_every_command_can_be_reached() {
 #[test]
 fn every_flag_has_an_effect_or_is_refused_by_name() {
     let file = include_str!("../../testdata/flags.txt");
-    let read = |line: &str| with(|client| parse_simulated(line, client));
+    let read = |line: &str| with(|client| parse_command(line, client));
     let mut around = ("", "");
     let mut wrong = Vec::new();
     for line in file.lines().filter(|line| !line.is_empty() && !line.starts_with('#')) {
@@ -152,11 +151,8 @@ fn every_flag_has_an_effect_or_is_refused_by_name() {
         let typed = format!("{before}--{flag}{behind}");
         let problem = match (read(&typed), read(&bare)) {
             (Err(error), _) if error.problem.to_string().contains(name) => continue,
-            // The flag makes it a command for the engine's own objects.
-            (Err(_), Ok(_)) if with(|client| parse(&typed, client)).is_ok() => continue,
             (Err(error), _) => error.problem.to_string(),
             (Ok(with), Ok(without)) if with != without || !ignored_flags(&typed).is_empty() => continue,
-            (Ok(with), _) if init_networking(&typed, &with).is_some() => continue,
             (Ok(_), _) => "no effect".to_owned(),
         };
         wrong.push(format!("{typed}: {problem}"));

@@ -72,7 +72,7 @@ impl Job<'_> {
         let image =
             self.view().store().and_then(|store| store.task(task)).map(|task| &task.spec.container.image);
         let known = image
-            .filter(|image| self.view().setup().extensions().proxy_of(image).is_none())
+            .filter(|image| self.view().setup().proxy_of(image).is_none())
             .and_then(|image| crate::known_images::of_reference(image));
         if let Some(known) = known.filter(|known| ["traefik", "caddy-docker-proxy"].contains(&known.name())) {
             self.note("shell-curl-plain-proxy", &[("image", known.name())]);

@@ -17,15 +17,9 @@ use std::sync::Arc;
 use super::world::DispatcherWorld;
 use crate::kernel::{SimDuration, SimTime};
 use crate::manager::dispatcher::{HeartbeatAtStart, HeartbeatPeriods, SessionAtStart};
-use crate::model::RunInput;
+use crate::model::{Setup, Availability, Cluster, ClusterId, ClusterSpec, HostId, Node, NodeDescription, NodeId, NodeRole, NodeSpec, NodeState, NodeStatus, Task, TaskId, TaskSpec, TaskState, TaskStatus, ZoneId};
 use crate::model::setup::{HostSetup, Setup};
-use crate::model::{
-    Availability, Cluster, ClusterId, ClusterSpec, HostId, Node, NodeDescription, NodeId, NodeRole, NodeSpec,
-    NodeState, NodeStatus, Task, TaskId, TaskSpec, TaskState, TaskStatus, ZoneId,
-};
-use crate::protocol::{
-    CallId, Component, DispatcherRequest, MemberList, ReplyTo, Request, SessionId, StatusUpdate,
-};
+use crate::protocol::{CallId, Component, DispatcherRequest, MemberList, ReplyTo, Request, SessionId, StatusUpdate};
 use crate::store::{StoreError, Transaction};
 use crate::text_test::{Command, values};
 
@@ -52,7 +46,7 @@ impl Script {
             setup.hosts.insert(HostId(id as u32), HostSetup::new(&line[0], ZoneId(0), address));
         }
         setup.settings.cluster.heartbeat_period = duration(command.get("period").unwrap_or("5s"));
-        let setup = RunInput::shared(setup);
+        let setup = Arc::new(setup);
         let epsilon = duration(command.get("epsilon").unwrap_or("0s"));
         let seed = command.get("seed").map_or(1, |seed| seed.parse().expect("a number"));
         let periods = HeartbeatPeriods::new(Arc::clone(&setup), seed, HostId(0), epsilon);

@@ -6,19 +6,15 @@ use crate::kernel::{SimDuration, SimTime, SortedMap};
 use crate::manager::dispatcher::{Dispatcher, HeartbeatPeriods};
 use crate::manager::loops::{LeaderLoops, WriteError};
 use crate::manager::tie_breaker::TieBreaker;
-use crate::model::RunInput;
-use crate::model::{Fact, FactId, FactRecord, HostId, Loss, NodeId, SessionEvent, TaskId};
-use crate::protocol::{
-    Assignment, CallError, CallId, CallResult, Component, Effects, Event, Generations, LogId, MemberList,
-    ReplyTo, Request, Response, RpcMessage, StreamItem, Timer,
-};
+use crate::model::{Setup, Fact, FactId, FactRecord, HostId, Loss, NodeId, SessionEvent, TaskId};
+use crate::protocol::{Assignment, CallError, CallId, CallResult, Component, Effects, Event, Generations, LogId, MemberList, ReplyTo, Request, Response, RpcMessage, StreamItem, Timer};
 use crate::store::{ChangeSet, Delta, ObjectChange, Store, StoreError, Transaction};
 
 /// The host whose manager leads.
 const LEADER: HostId = HostId(0);
 
 pub(super) struct DispatcherWorld {
-    pub(super) setup: Arc<RunInput>,
+    pub(super) setup: Arc<Setup>,
     /// Names of nodes in id order.
     pub(super) node_names: Vec<String>,
     /// Names of tasks in id order, and the reverse map.
@@ -42,7 +38,7 @@ pub(super) struct DispatcherWorld {
 }
 
 impl DispatcherWorld {
-    pub(super) fn new(setup: Arc<RunInput>, periods: HeartbeatPeriods, commit_delay: SimDuration) -> Self {
+    pub(super) fn new(setup: Arc<Setup>, periods: HeartbeatPeriods, commit_delay: SimDuration) -> Self {
         DispatcherWorld {
             setup,
             node_names: Vec::new(),

@@ -389,7 +389,7 @@ impl Owner<'_> {
     }
 
     fn needs(&self) -> &Needs {
-        &self.site.setup.program(&self.task.spec.container.image).needs
+        &self.site.setup.needs_of(&self.task.spec.container.image)
     }
 
     fn health_check(&self) -> Option<HealthCheck> {

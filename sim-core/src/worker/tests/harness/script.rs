@@ -4,9 +4,8 @@ use std::sync::Arc;
 
 use super::words::{behaviour, changed_task, failure, host, hosts, image, span, task_id};
 use super::{AgentHarness, agent};
-use crate::model::RunInput;
+use crate::model::{Setup, Fact, FactId, Task};
 use crate::model::setup::{Images, Setup};
-use crate::model::{Fact, FactId, Task};
 use crate::protocol::Assignment;
 use crate::text_test::{Command, check, split_words};
 
@@ -105,7 +104,7 @@ impl AgentHarness {
         let setup = Setup { images: Images { listed, ..Images::default() }, ..Setup::default() };
         let managers = Arc::clone(&self.managers);
         *self = AgentHarness { managers, shown: std::mem::take(&mut self.shown), ..AgentHarness::new() };
-        self.agent = agent(RunInput::shared(setup), &self.managers, local, seed);
+        self.agent = agent(Arc::new(setup), &self.managers, local, seed);
     }
 
     fn instruct(&mut self, command: &Command<'_>) {

@@ -2,11 +2,11 @@
 use std::cell::Cell;
 use std::collections::BTreeMap;
 
-use docker_commands::{CommandError, CommandProblem, ParsedCommand, Surroundings, parse_extended};
+use docker_commands::{CommandError, CommandProblem, Surroundings, parse_command};
 use scenarios::cluster::{Cluster, CommandFailure, CommandOutput, SimDuration, SimTime, millis, secs};
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Value, json};
-use sim_core::model::{HostId, TaskId};
+use sim_core::model::{HostId, TaskId, DockerCommand};
 use sim_core::record::Keep;
 use stacks::{Client, FileError};
 
@@ -40,7 +40,7 @@ pub(super) struct Replay<'a> {
     pub(super) tasks: BTreeMap<String, TaskId>,
     pub(super) volume_files: VolumeFiles,
     /// The last command that has listed networks.
-    network_list: Option<(String, ParsedCommand)>,
+    network_list: Option<(String, DockerCommand)>,
     /// True after a change that could not be simulated.
     has_diverged: bool,
 }
@@ -141,14 +141,14 @@ impl<'a> Replay<'a> {
         result.into()
     }
 
-    fn parse(&mut self, line: &str, input: Option<&str>) -> Result<ParsedCommand, CommandError> {
+    fn parse(&mut self, line: &str, input: Option<&str>) -> Result<DockerCommand, CommandError> {
         let read = |path: &str| {
             self.files.get(path).map(|text| text.clone().into_bytes()).ok_or(FileError::NotFound)
         };
         let client = Client { files: &read, ..Client::without_files() };
         let mut parsed =
-            parse_extended(line, &Surroundings::new(&|_| None, &client, input, &Cell::new(false)))?;
-        self.programs.assign(&mut parsed.command, &self.cluster);
+            parse_command(line, &Surroundings::new(&|_| None, &client, input, &Cell::new(false)))?;
+        self.programs.assign(&mut parsed, &self.cluster);
         Ok(parsed)
     }
 
@@ -266,11 +266,8 @@ impl<'a> Replay<'a> {
 }
 
 /// What the simulated client prints for a command.
-fn answer(cluster: &mut Cluster, line: &str, parsed: ParsedCommand) -> Result<CommandResult, String> {
-    let result = match parsed.extended {
-        Some(_) => cluster.docker(line).map(|stdout| CommandOutput { stdout, ..CommandOutput::default() }),
-        None => cluster.run_command(Some(HOST), line, parsed.command),
-    };
+fn answer(cluster: &mut Cluster, line: &str, parsed: DockerCommand) -> Result<CommandResult, String> {
+    let result = cluster.run_command(Some(HOST), line, parsed);
     match result {
         Ok(output) | Err(CommandFailure::Failed(output)) => Ok(CommandResult {
             exit: output.exit,

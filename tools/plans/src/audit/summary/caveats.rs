@@ -132,7 +132,7 @@ fn unchecked_data(model: &Model) -> Option<String> {
         .collect();
     unchecked.retain(|(_, service)| {
         let image = &service.spec.task.container.image;
-        known_images::of_reference(image).is_none() && model.setup.extensions().data_of(image).is_none()
+        known_images::of_reference(image).is_none() && model.setup.data_of(image).is_none()
     });
     unchecked.sort_indirect_by_key(|(_, service)| service.profile.concurrent.value == Answer::Yes);
     let names = model.names().any(unchecked.into_iter().map(|(name, _)| name))?;

@@ -41,7 +41,7 @@ impl Wording<'_> {
     /// The folders in which the image keeps its data, if the row is about one service.
     fn data_paths(&self) -> String {
         let images = self.members().map(|service| &service.spec.task.container.image);
-        let data = images.filter_map(|image| self.model.setup.extensions().data_of(image));
+        let data = images.filter_map(|image| self.model.setup.data_of(image));
         let paths: SortedSet<&String> = data.flat_map(|data| &data.paths).collect();
         if paths.is_empty() || self.services.len() > 1 {
             String::new()
@@ -53,7 +53,7 @@ impl Wording<'_> {
     /// True if the image of one of its services names its data folder after the host name.
     fn has_folder_per_hostname(&self) -> bool {
         let mut images = self.members().map(|service| &service.spec.task.container.image);
-        images.any(|image| self.model.setup.extensions().data_of(image).is_some_and(|data| data.per_hostname))
+        images.any(|image| self.model.setup.data_of(image).is_some_and(|data| data.per_hostname))
     }
 
     /// The remedy as an instruction, without a full stop.

@@ -9,9 +9,8 @@ use crate::doctor::Topic;
 use crate::doctor::case::Case;
 use crate::doctor::commands::words;
 use crate::doctor::draft::{Advice, Candidate, Draft, Kind};
-use crate::findings::Level;
+use crate::findings::{Level, ReportedFinding, reach};
 use crate::findings::kinds::{no_route, proxy_network};
-use crate::findings::{ReportedFinding, reach};
 use crate::inputs::NODES_WITH_REQUESTS;
 use crate::specs::existing;
 use crate::unknown::Unknown;
@@ -120,7 +119,7 @@ fn candidate(case: &Case<'_>, name: &str) -> Option<Candidate> {
         Candidate::new("Give the service what the proxy needs.", [command]).changing(move |setup| {
             setup.expects_traffic = true;
             setup.without_gossip = false;
-            setup.extensions_mut().urls.insert(source.clone(), url.clone());
+            setup.urls.insert(source.clone(), url.clone());
         });
     candidate.repair.assumption = port.map(|port| format!("the program listens on port {port}"));
     Some(Candidate { route: Some(route), ..candidate })

@@ -133,7 +133,7 @@ pub(super) fn find<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<
             let resume = Candidate::new(resume, [case.update(service, flags)]);
             let name = service.name().to_owned();
             let resume = resume
-                .changing(move |setup| drop(setup.extensions_mut().initial_state.failures.remove(&name)));
+                .changing(move |setup| drop(setup.initial_state.failures.remove(&name)));
             draft
                 .candidates
                 .insert(0, Candidate { assumes_success: true, ..resume.assuming("no further task fails") });

@@ -158,7 +158,7 @@ fn not_kept(case: &Case<'_>, service: &ServiceHistory<'_>, cluster: &Cluster) ->
     let now = replica.working().filter(|record| record.age < DAY)?;
     let before = replica.writers().nth(1)?;
     let container = &case.spec(name)?.task.container;
-    let behaviour = case.copy.as_ref()?.setup.extensions().data_of(&container.image)?;
+    let behaviour = case.copy.as_ref()?.setup.data_of(&container.image)?;
     let has_new_folder = behaviour.per_hostname && container.hostname.is_empty();
     known_images::of_reference(image(now)).filter(|_| {
         has_new_folder
@@ -228,7 +228,7 @@ fn moved<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, replica: &ReplicaHis
     let name = service.name();
     let mount = case.local_mount(service)?;
     let setup = &case.copy.as_ref()?.setup;
-    let is_known = setup.extensions().data_of(&case.spec(name)?.task.container.image).is_some();
+    let is_known = setup.data_of(&case.spec(name)?.task.container.image).is_some();
     // A folder is often shared, or has only logs.
     let is_volume = mount.place(setup).0 == Storage::NamedVolume;
     if !is_known && EXPENDABLE.iter().any(|folder| unix_path::is_within(&mount.target, folder)) {

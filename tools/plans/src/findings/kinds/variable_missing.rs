@@ -2,11 +2,10 @@
 use sim_core::DataNote;
 use sim_core::model::DataEvent;
 
-use crate::findings::commands;
+use crate::findings::{commands, Kind, Level, Proof, ReportedFinding, Topic, claim};
 use crate::findings::configured::ConfiguredService;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::versions::printable_image;
-use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, claim};
 use crate::inputs::required;
 use crate::words::plain;
 
@@ -98,7 +97,7 @@ fn required(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
     let text = claim(format!("{} does not get {variable}", service.name), &reason);
     // A set-up requires the variable only where the service certainly starts without data.
     let is_required =
-        context.setup.extensions().data_of(&container.image).is_some_and(|data| !data.requires.is_empty());
+        context.setup.data_of(&container.image).is_some_and(|data| !data.requires.is_empty());
     Some(
         service
             .finding(&KIND, text, &[])

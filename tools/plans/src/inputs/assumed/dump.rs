@@ -57,7 +57,7 @@ pub(crate) fn proxy_images(setup: &Setup) -> Map<String, Value> {
     let images = existing(setup)
         .filter(|create| is_proxy(&create.spec))
         .map(|create| &create.spec.task.container.image);
-    let kind = |image: &str| setup.extensions().proxy_of(image).map(|proxy| proxy.kind.name());
+    let kind = |image: &str| setup.proxy_of(image).map(|proxy| proxy.kind.name());
     images.map(|image| (image.clone(), json!({ "proxy": kind(image) }))).collect()
 }
 

@@ -134,7 +134,7 @@ fn add(setup: &mut Setup, mut create: ServiceCreate, program: ProxySetup) {
     let tasks = tasks.collect();
     let image = create.spec.task.container.image.clone();
     setup.images.listed.insert(image.clone(), ImageSetup::default());
-    setup.extensions_mut().proxies.insert(image, program);
+    setup.proxies.insert(image, program);
     setup.initial.existing.services.push(ExistingService { create, previous: None, update: None, tasks });
 }
 

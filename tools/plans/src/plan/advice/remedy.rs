@@ -127,7 +127,7 @@ impl<'a> Drafter<'a> {
         let setup = &self.runs.prepared.setup;
         let image = &spec.task.container.image;
         let starts_slowly = !setup.images.profile(image, HostId(0)).server.listens_after.is_zero()
-            || !setup.extensions().needs_of(image).start.is_empty();
+            || !setup.needs_of(image).start.is_empty();
         let can_help = |rule: &&Rule| {
             let is_for_symptom = rule.symptom == Some(symptom)
                 || rule.symptom == Some(Symptom::Outage) && symptom == Symptom::BadRelease;
