@@ -3,7 +3,9 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::path::Path;
 
-use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, is_stack_file, library, limits, suggest, text_of};
+use scenarios::{
+    Scenario, ScenarioErrors, ScenarioOptions, is_stack_file, library, limits, suggest, text_of,
+};
 use stacks::Client;
 use stacks::client::environment_variables;
 
@@ -129,12 +131,16 @@ impl ScenarioFile {
     ) -> Result<String, ReadError> {
         let file = stacks::StackFile { name: self.label.clone(), contents: bytes.to_vec() };
         let path = path.map_or("-".into(), Path::to_string_lossy).into_owned();
-        let deployment = plans::scenario::Deployment::Files { paths: &[path], saved: None };
-        let options = plans::scenario::FirstOptions { stack, adds_proxies: true, ..Default::default() };
-        let scenario = plans::scenario::first_deployment(&[file], &self.client(), deployment, options);
+        let deployment = from_stack::scenario::Deployment::Files { paths: &[path], saved: None };
+        let options = from_stack::scenario::FirstOptions { stack, adds_proxies: true, ..Default::default() };
+        let scenario = from_stack::scenario::first_deployment(&[file], &self.client(), deployment, options);
         let scenario = scenario.map_err(|error| match &error {
-            plans::PlanError::Refused { problem, help } => ReadError(format!("{problem}\nhelp: {help}")),
-            plans::PlanError::Stack(_) | plans::PlanError::Cluster(_) => ReadError(error.to_string()),
+            from_stack::error::PlanError::Refused { problem, help } => {
+                ReadError(format!("{problem}\nhelp: {help}"))
+            }
+            from_stack::error::PlanError::Stack(_) | from_stack::error::PlanError::Cluster(_) => {
+                ReadError(error.to_string())
+            }
         })?;
         // Nobody reads the warnings of a test that passes.
         scenario

@@ -147,8 +147,8 @@ mod file;
 pub use reports::{Text, Tone};
 pub use scenarios::cluster::{
     Claim, Cluster, ClusterBuilder, CommandFailure, CommandOutput, Controller, Harness, InvariantFailure,
-    Machine, NodeDetails, NodeStatus, NotConverged, NotReached, QueryError, Requests, RunFailure, Service,
-    ServiceDetails, ServiceStatus, Snapshot, TaskDetails, TaskStatus, millis, secs,
+    Machine, NodeStatus, NotConverged, NotReached, QueryError, Requests, RunFailure, Service, ServiceStatus,
+    TaskStatus, millis, secs,
 };
 pub use scenarios::{ManagerCondition, Scenario, ScenarioErrors, ScenarioOptions};
 pub use sim_core::kernel::{SimDuration, SimTime};
@@ -215,19 +215,21 @@ pub mod kubernetes {
 /// To find out whether an autoscaler oscillates, claim with [`Harness::recovers`] that the number of replicas stays within a range.
 pub mod metrics {
     #[doc(inline)]
-    pub use sim_core::metrics::time_series::{ClusterSample, JobRun, NodeSample, ServiceSample, TaskTimes, TimeSeries, TrafficSample};
-    #[doc(inline)]
-    pub use sim_core::traffic::{LatencyHistogram, RequestStats, ServiceLoad};
-    #[doc(inline)]
-    pub use sim_core::metrics::impact::{LatencyRise, RequestOutcomes, ServiceImpact, SlowPeriod};
-    #[doc(inline)]
     pub use sim_core::kernel::Ratio;
     #[doc(inline)]
     pub use sim_core::metrics::history::{ReplicaCounts, ServiceHistory};
     #[doc(inline)]
+    pub use sim_core::metrics::impact::{LatencyRise, RequestOutcomes, ServiceImpact, SlowPeriod};
+    #[doc(inline)]
     pub use sim_core::metrics::obstacles::{Breakdown, ObstacleTime, Recovery};
     #[doc(inline)]
+    pub use sim_core::metrics::time_series::{
+        ClusterSample, JobRun, NodeSample, ServiceSample, TaskTimes, TimeSeries, TrafficSample,
+    };
+    #[doc(inline)]
     pub use sim_core::model::obstacle::ObstacleKind;
+    #[doc(inline)]
+    pub use sim_core::traffic::{LatencyHistogram, RequestStats, ServiceLoad};
 }
 
 /// The parts of a [`Scenario`], its errors, the built-in library, and the runner behind `swarm-sim run`.
@@ -238,9 +240,16 @@ pub mod scenario {
     #[doc(inline)]
     pub use reports::analysis::untested::{Untested, UntestedKind};
     pub use reports::locale::{Locale, Value};
-    pub use scenarios::runner::{Judgement, NoRunObserver, RunObserver, RunOptions, RunOutcome, Verdict, run};
+    pub use scenarios::runner::{
+        Judgement, NoRunObserver, RunObserver, RunOptions, RunOutcome, Verdict, run,
+    };
     pub use scenarios::units::{Quantity, UnitError, UnitFault};
-    pub use scenarios::{Bounds, ClusterCondition, CommandOutcome, CommandProblem, ContainerCount, DataCondition, Expectation, ExpectationSubject, Location, NameKind, NoSuchTask, NodeCondition, Objective, Problem, Replica, RequestCount, ScenarioError, ServiceCondition, TaskCondition, TaskName, TrafficCondition, When, library};
+    pub use scenarios::{
+        Bounds, ClusterCondition, CommandOutcome, CommandProblem, ContainerCount, DataCondition, Expectation,
+        ExpectationSubject, Location, NameKind, NoSuchTask, NodeCondition, Objective, Problem, Replica,
+        RequestCount, ScenarioError, ServiceCondition, TaskCondition, TaskName, TrafficCondition, When,
+        library,
+    };
     /// The files and environment variables that `docker stack deploy` sees, for [`Scenario::parse_beside`](crate::Scenario::parse_beside).
     pub use stacks::Client;
     pub use stacks::FileError;
@@ -255,20 +264,19 @@ pub mod engine {
     pub use sim_core::kernel::trace::{LogPlace, Record};
     pub use sim_core::kernel::{Ppm, SortedSet, Stream};
     pub use sim_core::metrics::{
-        AllocatedNetwork, FaultRecord, Label, METRICS, Measurement, MetricKind, Names, NodeEntry,
-        ObjectIndex, Origins, ReachabilityChange, Repetitions, ServiceEntry, TaskCounts, TaskEntry, keys,
+        AllocatedNetwork, Label, METRICS, Measurement, MetricKind, Names, NodeEntry, ObjectIndex, Origins,
+        ReachabilityChange, Repetitions, ServiceEntry, TaskCounts, TaskEntry, keys,
     };
     pub use sim_core::model::journal::{Journal, NodeStanding, PlacementDecision, Verdict, Wait, WaitKind};
     pub use sim_core::progress::{ProgressEnd, ServiceProgress};
     pub use sim_core::record::{Existence, SpecHistory};
     pub use sim_core::run::HostState;
     pub use sim_core::traffic::{Counts, Tally};
-    pub use sim_core::{AddressUse, EngineQuery, EngineRefusal, EngineView, Membership, NamedAddress};
-    pub use sim_core::{DataNote, ReplicaData, Volumes};
-    pub use sim_core::{EngineEvent, NetworkSummary, TaskContainer};
     pub use sim_core::{
-        Keep, NoObserver, Observer, RaftMember, Recording, RestartRefusal, Simulation, SlotWaits, StartWaits,
-        Store, UpdatePhase, UpdateWaits, View, Violation,
+        AddressUse, DataNote, EngineEvent, EngineQuery, EngineRefusal, EngineView, Keep, Membership,
+        NamedAddress, NetworkSummary, NoObserver, Observer, RaftMember, Recording, ReplicaData,
+        RestartRefusal, Simulation, SlotWaits, StartWaits, Store, TaskContainer, UpdatePhase, UpdateWaits,
+        View, Violation, Volumes,
     };
 }
 

@@ -87,7 +87,7 @@ impl RaftWrites {
 fn client(number: u32) -> ClientCommand {
     let spec = ServiceSpec::replicated(&format!("s{number}"), "app", 0);
     let create = ServiceCreate { spec, networks: Vec::new(), wait: ClientWait::Detach, resolve_image: true };
-    let command = Arc::new(DockerCommand::Service(ServiceCommand::Create(Box::new(create))));
+    let command = DockerCommand::Service(ServiceCommand::Create(Box::new(create)));
     ClientCommand::new(CommandId(number), "service create", command)
 }
 

@@ -14,7 +14,6 @@ use benches::rolling::{Rolling, Size};
 use benches::scheduler::{SchedulerLoad, store_of};
 use scenarios::cluster::{Cluster, secs};
 use scenarios::runner::{self, NoRunObserver, RunOptions};
-use storms::{StormPlan, first_finding};
 use scenarios::ties::{Scope, TieCheck};
 use scenarios::{Scenario, ScenarioOptions, library};
 use sim_core::bench::{LoopSettings, WaitingScheduler};
@@ -22,6 +21,7 @@ use sim_core::kernel::EventQueue;
 use sim_core::model::Sabotage;
 use sim_core::record::Keep;
 use sim_core::{NoObserver, Simulation};
+use storms::{StormPlan, first_finding};
 
 /// A count may grow by this much, in percent.
 const GROWTH_MAX: u64 = 5;

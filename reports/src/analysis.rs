@@ -17,6 +17,7 @@ pub(crate) mod crash_loops;
 pub(crate) mod cycles;
 pub mod data;
 pub(crate) mod data_findings;
+pub mod data_notes;
 pub(crate) mod deadlocks;
 pub(crate) mod decisive_facts;
 pub(crate) mod dependencies;

@@ -27,7 +27,7 @@ pub(crate) mod request_reasons;
 pub(crate) mod scenario;
 pub(crate) mod services;
 pub mod shell;
-pub(crate) mod sites;
+pub mod sites;
 pub(crate) mod summary_json;
 pub(crate) mod trace;
 pub mod traffic;

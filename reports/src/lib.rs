@@ -45,4 +45,3 @@ pub use {
     wording::text::{char_width, on_one_line, width},
     wording::why::{chain_of_causes, task_name},
 };
-

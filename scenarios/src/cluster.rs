@@ -17,7 +17,6 @@ mod console;
 mod controller;
 mod converge;
 mod deadline;
-mod details;
 mod fault;
 mod harness;
 mod invariant;
@@ -33,8 +32,8 @@ use std::fmt;
 use std::sync::{Arc, Mutex};
 
 use reports::analysis::untested::Untested;
-use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::kernel::SortedSet;
+use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::metrics::{Measurement, ObjectIndex};
 use sim_core::model::setup::{Stimulus, TimelineEntry, Traffic};
 use sim_core::model::{FactRecord, HostId, TrafficId};
@@ -46,21 +45,20 @@ pub use sim_core::kernel::{SimDuration, SimTime};
 pub use sim_core::model::{Availability, Fact, NodeRole, NodeState, TaskState};
 
 pub use self::builder::{ClusterBuilder, Machine};
+pub(crate) use self::command::ANSWER_TIMEOUT;
 pub use self::command::{CommandFailure, CommandOutput};
+use self::controller::Controllers;
+pub(crate) use self::controller::without_replayed_commands;
 pub use self::converge::NotConverged;
-pub use self::details::{NodeDetails, ServiceDetails, TaskDetails};
-pub use self::harness::{GENERATED, Trial, Harness, RunFailure};
+pub use self::harness::{GENERATED, Harness, RunFailure, Trial};
+use self::invariant::Invariants;
 pub use self::invariant::{Claim, InvariantFailure};
+use self::processes::Processes;
 pub use self::query::QueryError;
 pub use self::requests::Requests;
 pub use self::resident::Controller;
 pub use self::service::Service;
 pub use self::status::{NodeStatus, ServiceStatus, TaskStatus};
-pub(crate) use self::command::ANSWER_TIMEOUT;
-pub(crate) use self::controller::without_replayed_commands;
-use self::controller::Controllers;
-use self::invariant::Invariants;
-use self::processes::Processes;
 use crate::scenario::commands_of;
 
 /// A span of whole seconds.
@@ -105,10 +103,6 @@ impl fmt::Debug for Cluster {
     }
 }
 
-/// A cluster at one moment, from which any number of clusters can be forked.
-#[derive(Clone)]
-pub struct Snapshot(Cluster);
-
 /// A condition that did not come true in time.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub struct NotReached {
@@ -138,7 +132,6 @@ pub(crate) trait Watcher {
     /// A fact was recorded.
     fn fact(&mut self, _record: &FactRecord, _recorder: &Recorder) {}
 
-
     /// Nothing more happens at this instant. `client_ended` is true if a waiting docker client has finished.
     fn instant_over(&mut self, _time: SimTime, _client_ended: bool, _recorder: &Recorder, _view: View<'_>) {}
 
@@ -167,7 +160,6 @@ impl Observer for Watched<'_> {
         self.recorder.fact(record, view);
         self.watcher.fact(record, self.recorder);
     }
-
 
     fn instant_over(&mut self, time: SimTime, view: View<'_>) {
         let client_ended = self.recorder.clients_look(time, view);
@@ -293,12 +285,6 @@ impl Cluster {
         let mut fork = self.fork();
         fork.simulation.stop_traffic();
         fork
-    }
-
-    /// The cluster as it is now, to be forked later.
-    #[must_use]
-    pub fn snapshot(&self) -> Snapshot {
-        Snapshot(self.clone())
     }
 
     /// Starts a source of requests and returns its id for [`Cluster::requests`].
@@ -475,19 +461,5 @@ impl Cluster {
 
     pub(crate) fn into_parts(self) -> (Simulation, Recorder) {
         (self.simulation, Arc::unwrap_or_clone(self.recorder))
-    }
-}
-
-impl Snapshot {
-    /// A cluster that continues from here.
-    #[must_use]
-    pub fn fork(&self) -> Cluster {
-        self.0.clone()
-    }
-
-    /// The time of the snapshot.
-    #[must_use]
-    pub fn time(&self) -> SimTime {
-        self.0.now()
     }
 }

@@ -52,8 +52,6 @@ impl DeclaredInterrupt {
 }
 
 impl DeclaredController {
-
-
     /// Its first tick that is not before a time.
     #[must_use]
     pub fn tick_from(&self, time: SimTime) -> SimTime {
@@ -61,4 +59,3 @@ impl DeclaredController {
         self.from + self.every.times(late.as_nanos().div_ceil(self.every.as_nanos()))
     }
 }
-

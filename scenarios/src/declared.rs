@@ -4,15 +4,15 @@ use std::sync::Arc;
 
 use reports::analysis::untested::{Untested, UntestedKind};
 use reports::locale::Locale;
-use sim_core::model::{Fault, DockerCommand, HostId, Setup};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::model::setup::Stimulus;
+use sim_core::model::{DockerCommand, Fault, HostId, Setup};
 use stacks::StackFile;
 
+use crate::Scenario;
 use crate::source_file::{SourceFile, TextPosition};
 use crate::words::Words;
 use crate::yaml::YamlPosition;
-use crate::Scenario;
 
 /// The subject of the entry that says that a counterexample lacks its placement policy.
 pub(crate) const POLICY_SUBJECT: &str = "policy";
@@ -110,8 +110,6 @@ impl Reason {
 }
 
 impl Declared {
-
-
     /// The gaps in a language and in the order of their lines, each once.
     pub(crate) fn worded(&self, mut gaps: Vec<Gap>, locale: Locale) -> Vec<Untested> {
         gaps.sort_indirect_by_key(|gap| gap.line);
@@ -155,5 +153,6 @@ pub fn mark_generated(scenario: &mut Scenario, label: String, stack_files: &[Sta
             stack_files.insert(command.id.0, files.clone());
         }
     }
-    scenario.declared = Arc::new(Declared { file: label, source: None, stack_files, ..Declared::clone(&scenario.declared) });
+    scenario.declared =
+        Arc::new(Declared { file: label, source: None, stack_files, ..Declared::clone(&scenario.declared) });
 }

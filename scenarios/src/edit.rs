@@ -17,7 +17,6 @@ use crate::source::SourceText;
 use crate::yaml::to_json;
 use crate::{parse, units};
 
-
 /// Adds an entry to the timeline, where its time belongs. `entry` is written as it is, such as
 /// `{"at": "30s", "docker": "service ls"}`.
 ///
@@ -157,7 +156,7 @@ fn edited(
     edit.and_then(|edit| apply(text, 0, &edit.splices.iter().collect::<Vec<_>>())).ok_or_else(|| {
         let at = Location { file: file_name.to_owned(), ..Location::default() };
         let problem = Problem::WrongShape { expected: format!("a value of `{key}` that can be edited") };
-        ScenarioError { at, problem, help: "write it in its usual form, without an alias".to_owned() }.into()
+        ScenarioError::new(at, problem, "write it in its usual form, without an alias".to_owned()).into()
     })
 }
 

@@ -2,7 +2,7 @@
 use std::ops::RangeInclusive;
 
 use serde_json::Value;
-use sim_core::kernel::{SortIndirect, SimTime, SortedSet};
+use sim_core::kernel::{SimTime, SortIndirect, SortedSet};
 use sim_core::model::CommandId;
 use sim_core::model::setup::Stimulus;
 

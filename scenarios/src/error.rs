@@ -21,6 +21,16 @@ pub struct ScenarioError {
     pub problem: Problem,
     /// How to fix it; empty if the problem says enough.
     pub help: String,
+    /// True if the help names the values from the command line that cause it.
+    pub(crate) names_values: bool,
+}
+
+impl ScenarioError {
+    /// An error with its place, and how to fix it.
+    #[must_use]
+    pub fn new(at: Location, problem: Problem, help: String) -> Self {
+        Self { at, problem, help, names_values: false }
+    }
 }
 
 /// All errors in a scenario, in the order of the file. There is at least one.
@@ -220,7 +230,7 @@ impl ScenarioErrors {
     pub fn caused_by(mut self, sets: &[(String, String)]) -> Self {
         let values: Vec<String> =
             sets.iter().map(|(name, value)| format!("{name}={}", masking::mask_value(name, value))).collect();
-        for error in self.0.iter_mut().filter(|error| !error.help.contains("--set")) {
+        for error in self.0.iter_mut().filter(|error| !error.names_values) {
             let separator = if error.help.is_empty() { "" } else { "; " };
             error.help.push_str(&format!("{separator}this happens with {}", values.join(", ")));
         }

@@ -14,7 +14,6 @@ use sim_core::model::{
 
 pub use self::objective::Objective;
 
-
 /// How many standalone containers with a label must run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -26,7 +25,6 @@ pub struct ContainerCount {
     /// Their number.
     pub alive: Bounds,
 }
-
 
 /// What has become of the data of a service so far. Of several replicas, the one that is worst off counts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -165,7 +163,10 @@ pub enum ServiceCondition {
 impl ServiceCondition {
     /// True if it is about what the managers have stored. The others can be checked after the service is gone.
     pub(crate) fn reads_store(&self) -> bool {
-        !matches!(self, ServiceCondition::Alive(_) | ServiceCondition::Data(_) | ServiceCondition::Objective(_))
+        !matches!(
+            self,
+            ServiceCondition::Alive(_) | ServiceCondition::Data(_) | ServiceCondition::Objective(_)
+        )
     }
 }
 

@@ -17,7 +17,11 @@ pub fn takes_scripts(setup: &Setup) -> bool {
 }
 
 /// The failures of one process before a time, in order.
-pub(crate) fn draw_process(process: &FailureProcess, seed: u64, end: SimTime) -> impl Iterator<Item = Outage> {
+pub(crate) fn draw_process(
+    process: &FailureProcess,
+    seed: u64,
+    end: SimTime,
+) -> impl Iterator<Item = Outage> {
     // With a stream of their own, other times to repair leave the times between failures as they are.
     let mut failures = Stream::named(seed, &format!("failures/{}", process.stream));
     let mut repairs = Stream::named(seed, &format!("repairs/{}", process.stream));

@@ -3,9 +3,9 @@
 //! A set-up keeps the plan from which they were made, so that a run with another seed can replace them.
 use std::sync::Arc;
 
-use sim_core::model::{Fault, HostId, Place, Setup};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::model::setup::{Stimulus, TimelineEntry};
+use sim_core::model::{Fault, HostId, Place, Setup};
 use sim_core::{Keep, Simulation};
 
 use crate::Cluster;
@@ -30,7 +30,8 @@ pub(crate) fn generate(setup: &mut Setup, seed: u64) {
 /// Takes the faults of the leader out of a timeline, and returns them with their placeholder, for a swarm that elects other
 /// leaders than the simulated one.
 pub fn take_faults_of_leader(setup: &mut Setup, seed: u64) -> Vec<Outage> {
-    let outages = FaultPlan::of(setup).map(|plan| crate::fault_plan::draw_outages(plan, seed)).unwrap_or_default();
+    let outages =
+        FaultPlan::of(setup).map(|plan| crate::fault_plan::draw_outages(plan, seed)).unwrap_or_default();
     let (of_leader, others): (Vec<_>, Vec<_>) =
         outages.into_iter().partition(|outage| leader::is_target(&outage.faults));
     generate_from(setup, seed, &others);

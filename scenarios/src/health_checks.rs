@@ -1,9 +1,9 @@
 //! The setting `health_checks`, and what remains assumed about a check when its command is evaluated.
 
-use sim_core::model::program::check::CheckVerdict;
-use sim_core::proxy::traefik::labels::TraefikLabels;
 use sim_core::kernel::SortedSet;
+use sim_core::model::program::check::CheckVerdict;
 use sim_core::model::{HostId, ServiceSpec, Setup};
+use sim_core::proxy::traefik::labels::TraefikLabels;
 
 /// The key of the setting under `cluster.settings`.
 pub const SETTING: &str = "health_checks";

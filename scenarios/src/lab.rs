@@ -33,20 +33,19 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use reports::locale::Locale;
 use sim_core::kernel::SimTime;
-use stacks::Client;
 pub use sim_core::model::setup::{Exchange, Printed};
+use stacks::Client;
 
 pub use self::action::{Action, Performed, Workbench};
-pub use self::commands::{adopted_address, Overrides, interprets};
+pub use self::commands::{Overrides, adopted_address, interprets};
 pub use self::completion::{completions, words};
+use self::draft::{Draft, Progress};
 pub use self::grammar::grammar;
+pub use self::page::writing;
+pub(crate) use self::player::{AppliedAction, Player, Wording};
 pub use self::shell::Shell;
 pub use self::statements::{is_incomplete, is_page};
-pub use self::page::writing;
-use self::draft::{Draft, Progress};
 use crate::{Cluster, Scenario, ScenarioErrors};
-pub(crate) use self::player::{AppliedAction, Player, Wording};
-
 
 /// The name of [`PLAYGROUND`].
 pub const PLAYGROUND_NAME: &str = "playground";
@@ -194,7 +193,7 @@ impl Lab {
         text: &str,
         client: &Client<'_>,
         locale: Locale,
-    ) -> Vec<internal::ExtractedCommand> {
+    ) -> Vec<extraction::ExtractedCommand> {
         let mut trial = self.clone();
         trial.enter(text, client);
         extraction::commands_of(text, &trial.player.shell.steps, trial.cluster(), locale)

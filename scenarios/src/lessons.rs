@@ -5,7 +5,6 @@
 //!
 //! The program and the page teach with missions, which have scenarios of their own and so cannot be
 //! given as lessons. Missions 1 to 12 have the same subjects.
-pub use reports::wording::text::wrapped;
 
 /// A language of the lessons.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -124,10 +123,5 @@ mod tests {
                 assert!(library::text(name).is_some(), "{name}");
             }
         }
-    }
-
-    #[test]
-    fn wide_characters_take_two_columns() {
-        assert_eq!(wrapped("서비스 서비스 a", 13, 2), ["서비스 서비스", "  a"]);
     }
 }

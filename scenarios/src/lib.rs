@@ -55,12 +55,11 @@ pub use docker_commands::{api, deploy_of_objects, shell, stack_deploy, suggest, 
 pub use error::{CommandProblem, Location, NameKind, Problem, ScenarioError, ScenarioErrors};
 pub use expect::{
     Bounds, ClusterCondition, CommandOutcome, ContainerCount, DataCondition, ExpectationSubject,
-    ManagerCondition, NodeCondition, Objective, Replica, RequestCount, ServiceCondition,
-    TaskCondition, TaskName, TrafficCondition, When,
+    ManagerCondition, NodeCondition, Objective, Replica, RequestCount, ServiceCondition, TaskCondition,
+    TaskName, TrafficCondition, When,
 };
 pub use explain::NoSuchTask;
 pub use parse::{BYTES_MAX, is_stack_file, keys, text_of};
 pub use scenario::{Expectation, Scenario, ScenarioOptions};
 pub use schema::json_schema;
 pub use stacks::limits;
-

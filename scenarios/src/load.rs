@@ -91,9 +91,7 @@ pub fn parse_without(
         file.timeline = kept.map(|(_, entry)| entry).collect();
         Ok::<_, ScenarioErrors>((file, written))
     };
-    let load = |file| {
-        client.with_file_budget(|client| resolve_and_play(file, &source, options, client))
-    };
+    let load = |file| client.with_file_budget(|client| resolve_and_play(file, &source, options, client));
     let (file, written) = read(&[])?;
     let mut scenario = load(&file)?;
     // Known images depend on the tags and settings of their services, which only the timeline tells.

@@ -1,6 +1,8 @@
 //! Parses a file into a [`ScenarioFile`]: size limits, YAML, and the errors of the YAML parser.
 use std::borrow::Cow;
 
+use encoding_rs::{Encoding, UTF_8};
+
 use crate::error::{self, Problem, ScenarioError, ScenarioErrors};
 use crate::file::{FromNode, Mistakes, ScenarioFile};
 use crate::limits;
@@ -30,19 +32,11 @@ pub fn text_of(bytes: &[u8], file_name: &str) -> Result<String, ScenarioErrors> 
     Ok(with_line_feeds(text.strip_prefix('\u{feff}').unwrap_or(&text)).into_owned())
 }
 
-/// Decodes UTF-8 or UTF-16 without a size limit. None if it is neither.
+/// Decodes UTF-8 or UTF-16 without a size limit. None if it is neither. A byte order mark stays, so that an edited file
+/// keeps it.
 pub fn any_size(bytes: &[u8]) -> Option<Cow<'_, str>> {
-    let unit: fn([u8; 2]) -> u16 = match bytes {
-        [0xff, 0xfe, ..] => u16::from_le_bytes,
-        [0xfe, 0xff, ..] => u16::from_be_bytes,
-        _ => return std::str::from_utf8(bytes).map(Cow::Borrowed).ok(),
-    };
-    let (pairs, rest) = bytes.as_chunks();
-    if !rest.is_empty() {
-        return None;
-    }
-    let units: Vec<u16> = pairs.iter().copied().map(unit).collect();
-    String::from_utf16(&units).map(Cow::Owned).ok()
+    let encoding = Encoding::for_bom(bytes).map_or(UTF_8, |(encoding, _)| encoding);
+    encoding.decode_without_bom_handling_and_without_replacement(bytes)
 }
 
 /// The text with line feeds instead of bare carriage returns, the line endings of classic Mac OS.
@@ -56,7 +50,7 @@ pub(crate) fn with_line_feeds(text: &str) -> Cow<'_, str> {
 fn too_large(bytes: usize, file_name: &str) -> ScenarioErrors {
     let at = SourceText::new(file_name, "").whole();
     let help = format!("the maximum size is {}", limits::SCENARIO_FILE.max_text());
-    ScenarioError { at, problem: Problem::TooLarge { bytes }, help }.into()
+    ScenarioError::new(at, Problem::TooLarge { bytes }, help).into()
 }
 
 /// The error for a file that is neither UTF-8 nor UTF-16. In a text of another encoding, it marks the first wrong byte.
@@ -67,7 +61,7 @@ fn not_text(bytes: &[u8], file_name: &str) -> ScenarioErrors {
         bytes.utf8_chunks().next().and_then(|chunk| Some((chunk.valid().len(), *chunk.invalid().first()?)));
     let Some((start, byte)) = wrong.filter(|_| !is_binary) else {
         let at = SourceText::new(file_name, "").whole();
-        return ScenarioError { at, problem: Problem::NotText, help: NOT_TEXT.to_owned() }.into();
+        return ScenarioError::new(at, Problem::NotText, NOT_TEXT.to_owned()).into();
     };
     let text = String::from_utf8_lossy(bytes);
     let text = with_line_feeds(&text);
@@ -78,7 +72,7 @@ fn not_text(bytes: &[u8], file_name: &str) -> ScenarioErrors {
     let help = format!(
         "the byte 0x{byte:02X} is from another encoding, such as Windows-1252: save the file as UTF-8"
     );
-    ScenarioError { at, problem: Problem::NotText, help }.into()
+    ScenarioError::new(at, Problem::NotText, help).into()
 }
 
 /// Reads a scenario file. `complete` may add to its tree first, and returns the errors that it has found.
@@ -89,7 +83,7 @@ pub(crate) fn parse(
 ) -> Result<ScenarioFile, ScenarioErrors> {
     let whole = |problem, help: &str| {
         let at = source.whole();
-        Err(ScenarioErrors::from(ScenarioError { at, problem, help: help.to_owned() }))
+        Err(ScenarioErrors::from(ScenarioError::new(at, problem, help.to_owned())))
     };
     if text.len() > BYTES_MAX {
         return Err(too_large(text.len(), &source.whole().file));
@@ -161,7 +155,7 @@ fn check_compose(root: &YamlNode, source: &SourceText<'_>) -> Result<(), Scenari
     let Some(services) = services_of_stack(root) else { return Ok(()) };
     let problem = Problem::Contradiction("this is a Compose file, not a scenario");
     let help = "`swarm-sim run FILE` simulates its first deployment, and `swarm-sim new FILE` prints that as a scenario";
-    Err(ScenarioError { at: source.location(services, ""), problem, help: help.to_owned() }.into())
+    Err(ScenarioError::new(source.location(services, ""), problem, help.to_owned()).into())
 }
 
 /// The tab that indents the line below: the parser reports the end of the line above.
@@ -184,7 +178,7 @@ fn yaml_error(mistake: YamlError, source: &SourceText<'_>) -> ScenarioError {
                 Some(found) => format!("the line above contains {found}: type it again"),
                 None => yaml::hints::of_syntax(&message, &at.excerpt, above),
             };
-            return ScenarioError { at, problem: Problem::Syntax(message), help };
+            return ScenarioError::new(at, Problem::Syntax(message), help);
         }
         YamlErrorKind::SecondDocument => {
             (Problem::Syntax("a second document starts here".to_owned()), "write one scenario per file")
@@ -195,5 +189,5 @@ fn yaml_error(mistake: YamlError, source: &SourceText<'_>) -> ScenarioError {
         YamlErrorKind::DuplicateKey(key) => (Problem::DuplicateKey(key), "remove one of them"),
         YamlErrorKind::TooComplex(what) => (Problem::TooComplex(what), "use fewer aliases or less nesting"),
     };
-    ScenarioError { at, problem, help: help.to_owned() }
+    ScenarioError::new(at, problem, help.to_owned())
 }

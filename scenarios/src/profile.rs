@@ -10,12 +10,12 @@ pub mod names;
 mod origin;
 
 pub use reports::analysis::profile::{Answer, Clue, Data, Profile, Role, Statement, Statements, Trait};
-use sim_core::model::command::created::created_services;
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::ServiceCreate;
+use sim_core::model::command::created::created_services;
 use sim_core::model::{RestartCondition, ServiceSpec, Setup};
 
-pub use self::data::data_of;
+pub use self::data::{data_of, keeps_data};
 pub use self::migration::DIGEST_START;
 pub use self::origin::{local_image, local_paths};
 use crate::calls;

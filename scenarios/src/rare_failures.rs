@@ -5,7 +5,7 @@
 //! expected harm is then that of the seed's own run outside such episodes, plus the weighted harm in the chosen ones.
 use std::ops::Range;
 
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, Stream};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, Stream};
 
 use crate::fault_plan::{FaultPlan, Outage};
 use crate::{Scenario, generated};
@@ -238,7 +238,8 @@ fn with_episodes(
     own: &[Episode],
     added: &[(u64, WeightedPeriod)],
 ) -> Scenario {
-    let outages_of = |seed| crate::fault_plan::draw_failures(plan, seed).into_iter().map(|(_, outage)| outage);
+    let outages_of =
+        |seed| crate::fault_plan::draw_failures(plan, seed).into_iter().map(|(_, outage)| outage);
     let dropped: Vec<_> = own.iter().filter(|episode| collides(&episode.period, added)).collect();
     let is_kept = |outage: &Outage| dropped.iter().all(|episode| !episode.period.contains(&outage.at));
     let mut outages: Vec<Outage> = outages_of(seed).filter(is_kept).collect();
@@ -246,6 +247,10 @@ fn with_episodes(
         outages.extend(outages_of(*other_seed).filter(|outage| period.contains(&outage.at)));
     }
     let mut changed = Scenario { seed, expectations: Vec::new(), ..scenario.clone() };
-    generated::generate_from(&mut changed.setup, seed, &crate::fault_plan::with_faults_of_leader(plan, outages));
+    generated::generate_from(
+        &mut changed.setup,
+        seed,
+        &crate::fault_plan::with_faults_of_leader(plan, outages),
+    );
     changed
 }

@@ -31,7 +31,7 @@ mod traffic;
 
 use std::sync::Arc;
 
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::setup::{Images, Initial, Origin, Traffic};
 use sim_core::model::{HostId, Setup};
@@ -39,10 +39,10 @@ use stacks::Client;
 
 pub(crate) use self::cluster::FIRST_ADDRESS;
 pub(crate) use self::faults::ResolvedFaults;
-pub(crate) use self::scripts::{Script, ScriptEntry, Scripts};
-pub(crate) use self::timeline::selected;
 use self::names::PlaceNames;
 use self::reader::{Reader, number};
+pub(crate) use self::scripts::{Script, ScriptEntry, Scripts};
+pub(crate) use self::timeline::selected;
 use self::timeline::{KnownServices, PlannedRun, ResolvedTimeline};
 use crate::controllers::DeclaredController;
 use crate::error::{NameKind, Problem, ScenarioErrors};
@@ -50,9 +50,9 @@ use crate::expect::budget::error_budgets;
 use crate::expect::named_times;
 use crate::fault_plan::leader;
 use crate::file::{RatesFile, ScenarioFile, TrafficFile};
-use crate::{limits, Expectation, When, parse};
 use crate::scenario::{Scenario, ScenarioOptions, commands_of};
 use crate::source::SourceText;
+use crate::{Expectation, When, limits, parse};
 
 /// Time between the last event in a file and the end of the run, if the file does not set the end.
 const TIME_AFTER_LAST_EVENT: SimDuration = SimDuration::from_secs(30);
@@ -120,8 +120,7 @@ pub(crate) fn resolve(
         stated_end.or(end.filter(|_| is_endless)).unwrap_or(last + TIME_AFTER_LAST_EVENT).max(end_of_scripts);
     if settings.fast_forward.unwrap_or(!file.failures.is_empty()) {
         reader.setup.fast_forward = Some(times_of(&expectations));
-        reader.setup.error_budgets =
-            error_budgets(expectations.iter().flat_map(Expectation::objectives));
+        reader.setup.error_budgets = error_budgets(expectations.iter().flat_map(Expectation::objectives));
     }
 
     check_scripts(&mut reader, &timeline);
@@ -308,8 +307,7 @@ pub(crate) fn traffic(
 /// Refuses a run that would take hours even if nothing happened in it.
 fn check_length(reader: &mut Reader<'_>, until: SimTime, at: crate::error::Location) {
     const NANOS_PER_DAY: u64 = 86_400_000_000_000;
-    let limit =
-        if reader.setup.fast_forward.is_some() { &limits::RUN_DAYS } else { &limits::EXACT_RUN_DAYS };
+    let limit = if reader.setup.fast_forward.is_some() { &limits::RUN_DAYS } else { &limits::EXACT_RUN_DAYS };
     if let Err(exceeded) = limit.check(until.as_nanos().div_ceil(NANOS_PER_DAY)) {
         reader.exceed(at, exceeded);
     }

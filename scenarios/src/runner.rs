@@ -23,22 +23,22 @@ pub mod without;
 
 use std::sync::Arc;
 
-use reports::formats::controllers::{CONTROLLER_LINES_MAX, controllers_text};
 use reports::analysis::untested::Untested;
 use reports::analysis::verdict_notes::VerdictNotes;
+use reports::formats::controllers::{CONTROLLER_LINES_MAX, controllers_text};
 use reports::locale::Locale;
-use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::metrics::ObjectIndex;
+use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::model::{ExplainRequest, FactRecord};
 use sim_core::record::{Keep, Recording};
 use sim_core::{Simulation, View};
 
 pub use self::alike::{Alike, families};
-pub use crate::scenario::{Judgement, Verdict};
 pub(crate) use self::condition::objectives;
 use self::progress::{RunState, ScenarioRun};
 use crate::cluster::{Cluster, Harness, RunFailure, Trial, without_replayed_commands};
+pub use crate::scenario::{Judgement, Verdict};
 use crate::{Scenario, load};
 
 /// With fewer facts, a run keeps them all even if it may omit repetitions.
@@ -61,7 +61,6 @@ pub struct RunOptions {
 pub trait RunObserver {
     /// A fact was recorded.
     fn fact(&mut self, _record: &FactRecord, _objects: &ObjectIndex) {}
-
 
     /// Nothing more happens at this instant.
     fn instant_over(&mut self, _time: SimTime, _view: View<'_>) {}
@@ -147,7 +146,11 @@ impl Scenario {
     pub fn series_width(&self) -> usize {
         let created: SortedSet<_> = self.creations().map(|create| &create.spec.annotations.name).collect();
         let services = created.len() + self.setup.initial.services.len();
-        reports::formats::data_tables::series_width(self.setup.hosts.len(), services, self.setup.traffic.len())
+        reports::formats::data_tables::series_width(
+            self.setup.hosts.len(),
+            services,
+            self.setup.traffic.len(),
+        )
     }
 }
 
@@ -174,9 +177,7 @@ impl RunOutcome {
     #[must_use]
     pub fn passed(&self) -> bool {
         let failed = self.judgements.iter().any(|judgement| judgement.verdict == Verdict::Failed);
-        !failed
-            && self.simulation.violations().is_empty()
-            && self.notes.controller_defect().is_none()
+        !failed && self.simulation.violations().is_empty() && self.notes.controller_defect().is_none()
     }
 
     /// The inputs that had no effect, and the expectations that passed without evidence, in the order of their lines. They do not

@@ -3,16 +3,19 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use reports::ScenarioInfo;
+use reports::analysis::load_files::LoadSummary;
 use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::model::setup::{Stimulus, TimelineEntry};
 use sim_core::model::{CommandId, DockerCommand, Setup};
-use reports::analysis::load_files::LoadSummary;
 
+use crate::cluster::processes::seam::SharedProgram;
+use crate::controllers::DeclaredController;
 use crate::declared::Declared;
 use crate::error::Location;
-use crate::expect::{ContainerCount, ExpectationSubject, Objective, When, ClusterCondition, NodeCondition, ServiceCondition, TrafficCondition};
-use crate::controllers::DeclaredController;
-use crate::cluster::processes::seam::SharedProgram;
+use crate::expect::{
+    ClusterCondition, ContainerCount, ExpectationSubject, NodeCondition, Objective, ServiceCondition,
+    TrafficCondition, When,
+};
 
 /// A scenario. All names are resolved and all units are integers, so it cannot be invalid any more.
 #[derive(Clone, Debug)]
@@ -26,6 +29,7 @@ pub struct Scenario {
     /// Its parameters with their current values, and the settings that were changed on the command line.
     pub parameters: BTreeMap<String, String>,
     /// The set-up of the simulation.
+    #[doc(hidden)]
     pub setup: Setup,
     /// The expectations, in the order of the file.
     pub expectations: Vec<Expectation>,
@@ -105,14 +109,16 @@ impl Expectation {
     /// True if it is about containers, data or objectives, which a fault or a command can change without changing a task.
     pub(crate) fn looks_beyond_store(&self) -> bool {
         match &self.subject {
-            ExpectationSubject::Service { conditions, .. } => !conditions.iter().all(ServiceCondition::reads_store),
+            ExpectationSubject::Service { conditions, .. } => {
+                !conditions.iter().all(ServiceCondition::reads_store)
+            }
             ExpectationSubject::Node { conditions, .. } => {
                 conditions.iter().any(|condition| matches!(condition, NodeCondition::Alive(_)))
             }
             ExpectationSubject::Cluster { .. } => self.counted_containers().is_some(),
-            ExpectationSubject::Traffic { conditions, .. } => conditions
-                .iter()
-                .any(|condition| matches!(condition, TrafficCondition::Late(_) | TrafficCondition::Objective(_))),
+            ExpectationSubject::Traffic { conditions, .. } => conditions.iter().any(|condition| {
+                matches!(condition, TrafficCondition::Late(_) | TrafficCondition::Objective(_))
+            }),
             ExpectationSubject::Task { .. } | ExpectationSubject::Command { .. } => false,
         }
     }

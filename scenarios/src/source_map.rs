@@ -4,12 +4,12 @@
 use std::mem::discriminant;
 
 use reports::analysis::places::{Place, Places};
-use sim_core::model::{Fault, CommandId, DockerCommand, Fact, HostId, ObjectId, Setup, TrafficId};
-use sim_core::model::command::created::created_services;
-use sim_core::model::setup::by_image::find_by_image;
 use sim_core::kernel::{SimTime, SortedMap};
+use sim_core::model::command::created::created_services;
 use sim_core::model::command::{StackCommand, StackDeploy};
+use sim_core::model::setup::by_image::find_by_image;
 use sim_core::model::setup::{Origin, Traffic};
+use sim_core::model::{CommandId, DockerCommand, Fact, Fault, HostId, ObjectId, Setup, TrafficId};
 
 use crate::Scenario;
 use crate::declared::Declared;
@@ -46,7 +46,7 @@ impl<'a> SourceMap<'a> {
     /// The tops of the files that a `stack deploy` has read. Those of later files take precedence, and come first.
     #[must_use]
     pub fn stack_files(&self, command: CommandId) -> Vec<SourceValue<'a>> {
-        let files = self.declared.and_then(|declared| declared.stack_files.get(&command.0));
+        let files = self.declared.stack_files.get(&command.0);
         files.into_iter().flatten().rev().map(|file| file.root()).collect()
     }
 
@@ -117,9 +117,9 @@ pub fn places(scenario: &Scenario, outcome: &RunOutcome) -> Places {
     let shell = scenario.setup.shell.as_ref();
     let is_replayed = shell.is_some_and(|shell| shell.source.seed != view.seed());
     if is_replayed {
- return places;
- }
- let declared = map.declared;
+        return places;
+    }
+    let declared = map.declared;
 
     let mut definitions = SortedMap::new();
     for record in &outcome.recording.facts {
@@ -174,7 +174,9 @@ impl FaultLines {
         for entry in &declared.faults {
             add(entry.time, &entry.faults, entry.position.line);
         }
-        for (process, outage) in FaultPlan::of(setup).map(|plan| crate::fault_plan::draw_failures(plan, seed)).unwrap_or_default() {
+        for (process, outage) in
+            FaultPlan::of(setup).map(|plan| crate::fault_plan::draw_failures(plan, seed)).unwrap_or_default()
+        {
             add(outage.at, &outage.faults, process.line);
         }
         FaultLines(by_time)

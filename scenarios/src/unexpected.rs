@@ -2,15 +2,18 @@
 //!
 //! An expectation names harm if it is about the same subject and the same property, and judges a time at which the harm was there.
 //! It must also have failed, or describe the state at the end: a condition that a sound run meets too excuses nothing.
+use reports::analysis::end_state::lasting_harms;
 use reports::analysis::lasting::{HarmKind, LastingHarm};
 use reports::analysis::sites::SiteList;
 use reports::analysis::sites::availability::SiteMeter;
-use reports::analysis::end_state::lasting_harms;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{ObjectId, ServiceMode, Setup, TaskState, UpdateState};
 
 use crate::runner::{RunOutcome, Verdict, objectives};
-use crate::{Bounds, ClusterCondition, DataCondition, Expectation, ExpectationSubject, RequestCount, Scenario, ServiceCondition, TaskCondition, TrafficCondition, When};
+use crate::{
+    Bounds, ClusterCondition, DataCondition, Expectation, ExpectationSubject, RequestCount, Scenario,
+    ServiceCondition, TaskCondition, TrafficCondition, When,
+};
 
 impl RunOutcome {
     /// The harm that goes on at the end of this run of `scenario`, and that none of its expectations names, the most serious first.
@@ -57,7 +60,8 @@ impl RunOutcome {
         let meter = SiteMeter::new(&self.recording, self.simulation.view());
         let mut harms = Vec::new();
         for site in sites {
-            if scenario.expectations.iter().any(|expectation| expectation.site.as_deref() == Some(&site.name)) {
+            if scenario.expectations.iter().any(|expectation| expectation.site.as_deref() == Some(&site.name))
+            {
                 continue;
             }
             for (expectation, judgement) in scenario.expectations.iter().zip(&self.judgements) {
@@ -148,7 +152,10 @@ impl<'a> EndState<'a> {
             ExpectationSubject::Service { name, conditions }
                 if is_harmed(name) && expectation.site.as_deref().is_none() =>
             {
-                conditions.iter().filter_map(|condition| self.of_service(condition, expectation.when)).collect()
+                conditions
+                    .iter()
+                    .filter_map(|condition| self.of_service(condition, expectation.when))
+                    .collect()
             }
             ExpectationSubject::Task { task, conditions }
                 if is_harmed(&task.service) && kind == HarmKind::ShortOfSpec =>
@@ -180,11 +187,21 @@ impl<'a> EndState<'a> {
 
     fn of_service(&self, condition: &ServiceCondition, when: When) -> Option<Describes> {
         match (condition, self.harm.kind) {
-            (ServiceCondition::Running(bounds) | ServiceCondition::Alive(bounds), HarmKind::ShortOfSpec) => Some(self.of_replicas(*bounds)),
-            (ServiceCondition::Alive(bounds), HarmKind::TwoWriters) => Some(Describes::of(bounds.min > self.desired, false)),
-            (ServiceCondition::Data(state), HarmKind::LostData) => Some(Describes::of(*state != DataCondition::Kept, *state == DataCondition::Kept)),
-            (ServiceCondition::Data(state), HarmKind::TwoWriters) => Some(Describes::of(*state == DataCondition::Damaged, false)),
-            (ServiceCondition::Objective(objective), HarmKind::ShortOfSpec) => Some(Describes::of(objective.requires_harm(), false)),
+            (ServiceCondition::Running(bounds) | ServiceCondition::Alive(bounds), HarmKind::ShortOfSpec) => {
+                Some(self.of_replicas(*bounds))
+            }
+            (ServiceCondition::Alive(bounds), HarmKind::TwoWriters) => {
+                Some(Describes::of(bounds.min > self.desired, false))
+            }
+            (ServiceCondition::Data(state), HarmKind::LostData) => {
+                Some(Describes::of(*state != DataCondition::Kept, *state == DataCondition::Kept))
+            }
+            (ServiceCondition::Data(state), HarmKind::TwoWriters) => {
+                Some(Describes::of(*state == DataCondition::Damaged, false))
+            }
+            (ServiceCondition::Objective(objective), HarmKind::ShortOfSpec) => {
+                Some(Describes::of(objective.requires_harm(), false))
+            }
             (ServiceCondition::Replicas { running, desired }, HarmKind::ShortOfSpec) => {
                 Some(if running < desired || *running == 0 {
                     self.of_replicas(Bounds::exactly(*running))
@@ -218,7 +235,6 @@ impl<'a> EndState<'a> {
         let is_harm = is_tolerated && (bounds.min > 0 || bounds.max < self.desired);
         Describes::of(is_harm, !is_tolerated && bounds.contain(self.desired))
     }
-
 }
 
 fn of_task(condition: &TaskCondition) -> Option<Describes> {

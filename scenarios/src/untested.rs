@@ -13,10 +13,13 @@ use std::sync::Arc;
 
 use reports::analysis::untested::Untested;
 use reports::locale::Locale;
-use sim_core::model::{Fact, CommandId, FactRecord, FactId, HostId, ManagerEvent, NoEffect, NodeId, ServiceId, ServiceSpec, UpdateState, InfrastructureEvent};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::setup::{ClientCommand, Stimulus};
+use sim_core::model::{
+    CommandId, Fact, FactId, FactRecord, HostId, InfrastructureEvent, ManagerEvent, NoEffect, NodeId,
+    ServiceId, ServiceSpec, UpdateState,
+};
 use sim_core::{Simulation, View};
 
 use self::placement::Rules;
@@ -65,8 +68,8 @@ impl Usage {
                 self.unaffected.entry(record.cause).or_default().push(reason.clone())
             }
             Fact::Infrastructure(InfrastructureEvent::DiskNotFull { .. }) => {
- *self.free_disks.entry(record.cause).or_default() += 1;
- }
+                *self.free_disks.entry(record.cause).or_default() += 1;
+            }
             Fact::Manager { host, event: ManagerEvent::Started } => {
                 self.last_manager_start.insert(*host, record.id);
             }
@@ -90,7 +93,6 @@ impl Usage {
             _ => {}
         }
     }
-
 
     /// Reads the services and nodes that have changed at this instant.
     pub(crate) fn instant_over(&mut self, time: SimTime, view: View<'_>) {
@@ -130,9 +132,7 @@ impl Usage {
         objects: &ObjectIndex,
         locale: Locale,
     ) -> Vec<Untested> {
-        let Some(declared) = Declared::of(&scenario.setup) else {
-            return Declared { file: scenario.name.clone(), ..Declared::default() }.worded(gaps, locale);
-        };
+        let declared = &*scenario.declared;
         let run = Finished { scenario, declared, usage: self, simulation, objects, locale };
         gaps.extend_from_slice(&declared.gaps);
         for find in [images::gaps, faults::gaps, commands::gaps, placement::gaps, traffic::gaps] {

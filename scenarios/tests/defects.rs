@@ -1,6 +1,6 @@
 //! Storms find every deliberate defect. One of the `cargo long-tests`.
-use storms::{Finding, StormPlan, findings_until, first_finding};
 use sim_core::model::{Defect, Sabotage};
+use storms::{Finding, StormPlan, findings_until, first_finding};
 
 /// Virtual minutes of faults per storm: few, because one of many short storms finds a defect sooner.
 const MINUTES: u32 = 8;

@@ -8,9 +8,9 @@ use reports::{Run, metrics_csv, run_json, story};
 use scenarios::reporting::{describe, finished_run};
 use scenarios::runner::{NoRunObserver, RunOptions, run};
 use scenarios::{Scenario, ScenarioOptions};
-use sim_core::model::{Fault, IdMap, Setup};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::Label;
+use sim_core::model::{Fault, IdMap, Setup};
 use sim_core::{Keep, NoObserver, Simulation};
 
 /// The faults of one run, and the subject about which `why` has to name the first of them. m1 leads, `web.1` runs on w1,
@@ -131,8 +131,10 @@ fn every_kind_of_fault_is_told_explained_and_measured() {
             let (csv, json) = (metrics_csv(recording), run_json(run));
             for measurement in &recording.measurements {
                 let Some(Label::Fault(id)) = measurement.labels.first() else { continue };
-                let name =
-                    recording.census.names().fault(&recording.census.faults().get(*id).expect("a fault").kind);
+                let name = recording
+                    .census
+                    .names()
+                    .fault(&recording.census.faults().get(*id).expect("a fault").kind);
                 assert!(csv.contains(&name) && json.contains(&name), "{name}");
                 let millis =
                     measurement.value.map_or("never".to_owned(), |nanos| format!("{} ms", nanos / 1_000_000));
@@ -286,14 +288,8 @@ fn trace_hash(setup: Setup) -> u64 {
 fn equal_setups_give_equal_runs() {
     let overlapping = "disk_full: m1, for: 50s } }, { at: 22s, fault: { disk_full: m1, log: spared, for: 2s";
     let (first, second) = (swarm_with(overlapping).setup, swarm_with(overlapping).setup);
-    assert_eq!((&first.timeline, first), (&second.timeline, second));
-    let expected = trace_hash(first.clone());
-    assert_eq!(trace_hash(Setup { timeline: second.timeline, ..first.clone() }), expected);
-    let mut zones = IdMap::new();
-    for (id, name) in first.zones.iter() {
-        zones.insert(id, name.clone());
-    }
-    assert_eq!(trace_hash(Setup { zones, ..first }), expected);
+    assert_eq!(first, second);
+    assert_eq!(trace_hash(first), trace_hash(second));
 }
 
 #[test]

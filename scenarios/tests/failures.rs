@@ -4,9 +4,9 @@ use scenarios::entries::{EntryKind, WrittenEntry};
 use scenarios::load::parse_without;
 use scenarios::runner::{NoRunObserver, RunOptions, RunOutcome, run};
 use scenarios::{Scenario, ScenarioOptions};
-use sim_core::model::Fault;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::{Label, Measurement};
+use sim_core::model::Fault;
 use stacks::Client;
 
 fn text(cluster: &str, rest: &str) -> String {
@@ -30,10 +30,7 @@ fn host_faults(scenario: &Scenario) -> Vec<(u64, bool, Vec<String>)> {
         let names = fault.hosts().iter().map(|host| setup.hosts[*host].name.clone());
         (at.since(SimTime::ZERO).as_secs(), fault.is_repair(), names.collect())
     };
-    let faults = setup
-        .timeline
-        .iter()
-        .filter_map(|entry| Some((entry.at, entry.stimulus.fault().cloned()?)));
+    let faults = setup.timeline.iter().filter_map(|entry| Some((entry.at, entry.stimulus.fault().cloned()?)));
     faults.map(|(at, fault)| describe(at, fault)).collect()
 }
 

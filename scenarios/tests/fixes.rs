@@ -6,13 +6,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
+use advice::setbacks::find_repairs;
+use advice::{RULES, Trial, search};
 use expect_test::expect_file;
 use reports::LossCounts;
 use reports::analysis::fix::FixStep;
-use reports::wording::fixes::{edit_lines, fix_sentence};
 use reports::locale::Locale;
-use advice::setbacks::find_repairs;
-use advice::{RULES, Trial, search};
+use reports::wording::fixes::{edit_lines, fix_sentence};
 use scenarios::runner::{NoRunObserver, RunOptions, RunOutcome, run};
 use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, library};
 use sim_core::kernel::SimTime;

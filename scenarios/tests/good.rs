@@ -28,6 +28,7 @@ fn summary(scenario: &Scenario) -> String {
         command_names,
         is_unchanged,
         is_cut_short,
+        ..
     } = scenario;
     assert!(!is_cut_short);
     let mut lines = vec![
@@ -61,7 +62,7 @@ fn summary(scenario: &Scenario) -> String {
         };
         lines.push(format!("{place} at {}: {text}", entry.at));
     }
-    for Expectation { when, subject, because, at } in expectations {
+    for Expectation { when, subject, because, at, .. } in expectations {
         lines.push(format!("line {}: {when}: {subject:?} {because:?}", at.line));
     }
     lines.join("\n") + "\n"

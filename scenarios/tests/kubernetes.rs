@@ -6,11 +6,11 @@ mod serving;
 use expect_test::{Expect, expect};
 use scenarios::kubernetes::{self, Comparison, End, Measure, Value};
 use scenarios::runner::{self, NoRunObserver, RunOptions};
-use storms::StormPlan;
 use scenarios::{Scenario, ScenarioOptions, library};
 use sim_core::Keep;
 use sim_core::metrics::keys;
 use sim_core::model::{ContainerEvent, Fact};
+use storms::StormPlan;
 
 const THREE: &str = "cluster: { managers: [ m1 ], workers: [ n1, n2, n3 ] }";
 

@@ -9,10 +9,10 @@ use std::path::Path;
 
 use expect_test::expect_file;
 use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome, Verdict};
-use storms::StormPlan;
 use scenarios::{Cluster, ManagerCondition, Scenario, ScenarioOptions, library};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::record::Keep;
+use storms::StormPlan;
 use test_each_file::test_each_path;
 
 test_each_path! { for ["yaml", "txt"] in "./scenarios/testdata/metrics" as examples => example }

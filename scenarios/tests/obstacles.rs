@@ -4,12 +4,12 @@ use std::fmt::Write;
 
 use expect_test::expect;
 use scenarios::runner::{self, NoRunObserver, RunOptions};
-use storms::StormPlan;
 use scenarios::{Scenario, ScenarioOptions};
 use sim_core::Recording;
+use sim_core::kernel::SimDuration;
 use sim_core::metrics::obstacles::{Breakdown, GapEnd};
 use sim_core::model::obstacle::{Obstacle, ObstacleKind};
-use sim_core::kernel::SimDuration;
+use storms::StormPlan;
 
 use crate::docs::page;
 

@@ -4,8 +4,8 @@ use std::path::Path;
 
 use expect_test::expect_file;
 use reports::analysis::places::Place;
-use reports::wording::entries::entry_clauses;
 use reports::locale::Locale;
+use reports::wording::entries::entry_clauses;
 use reports::{Run, ScenarioInfo};
 use scenarios::declared::mark_generated;
 use scenarios::reporting::places;

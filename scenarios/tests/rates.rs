@@ -202,9 +202,7 @@ fn an_excerpt_of_a_day_begins_at_its_first_row_and_a_daily_curve_at_midnight() {
     assert_close(sent_per_minute("rates: load.csv", afternoon), [90, 150, 180, 180], 1);
     assert_close(sent_per_minute("rates: load.csv, repeat: 2m", afternoon), [90, 150, 90, 150], 1);
 
-    let curves = |keys: &str, file: &str| {
-        parse(keys, file.as_bytes()).expect(keys).setup.rate_curves.clone()
-    };
+    let curves = |keys: &str, file: &str| parse(keys, file.as_bytes()).expect(keys).setup.rate_curves.clone();
     for (first, last, keys) in [(13, 14, "repeat: 1d"), (13, 14, "for: 1d"), (6, 22, "for: 2m")] {
         let list = format!("rates: [{{ at: {first}h, rate: 1/s }}, {{ at: {last}h, rate: 2/s }}], {keys}");
         let file = format!("{first}:00,1\n{last}:00,2\n");

@@ -4,10 +4,10 @@ use std::fs;
 use std::path::Path;
 
 use scenarios::runner::{self, NoRunObserver, RunOptions, Verdict};
-use storms::{Excuse, Finding, StormPlan, first_finding, outcome, report_of, run};
 use scenarios::{Scenario, ScenarioOptions};
 use sim_core::Keep;
 use sim_core::model::{Defect, Sabotage};
+use storms::{Excuse, Finding, StormPlan, first_finding, outcome, report_of, run};
 use test_each_file::test_each_path;
 
 test_each_path! { in "./scenarios/testdata/storms" as once_failed => passes }

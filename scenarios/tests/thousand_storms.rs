@@ -1,7 +1,7 @@
 //! A thousand storms: basic ones of a virtual hour, and shorter ones with an application and work for the scheduler.
 //! Every fifth is run again for ten minutes with more jobs. One of the `cargo long-tests`.
-use storms::{StormPlan, first_finding};
 use sim_core::model::Sabotage;
+use storms::{StormPlan, first_finding};
 
 const STORMS: u64 = 1_000;
 

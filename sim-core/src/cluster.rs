@@ -40,19 +40,24 @@ use std::sync::Arc;
 
 pub(crate) use self::clients::LeaderAnswer;
 pub(crate) use self::fast_forward::FastForward;
-pub(crate) use self::host::{Host, Power};
 use self::gossip::GossipBridge;
+pub(crate) use self::host::{Host, Power};
 use self::host_table::HostTable;
 use self::programs::Programs;
 use self::quiet::Quiet;
 use crate::kernel::queue::TimerId;
 use crate::kernel::{Shared, SimDuration, SimTime, SortedMap, SortedSet};
 use crate::manager::Manager;
-use crate::model::{Setup, CommandId, DockerCommand, FactId, Fault, FaultLog, Heading, HostId, NodeId, RecordChange};
 use crate::model::details::DetailsByCommand;
+use crate::model::{
+    CommandId, DockerCommand, FactId, Fault, FaultLog, Heading, HostId, NodeId, RecordChange, Setup,
+};
 use crate::net::{Direction, Net, Stalls};
 use crate::node::{DockerClients, refused_handshake};
-use crate::protocol::{AgentTimer, CallId, Component, DispatcherRequest, Effects, Envelope, Event, ManagerTimer, NodeTimer, Request, Response, RpcMessage, Timer};
+use crate::protocol::{
+    AgentTimer, CallId, Component, DispatcherRequest, Effects, Envelope, Event, ManagerTimer, NodeTimer,
+    Request, Response, RpcMessage, Timer,
+};
 use crate::traffic::TrafficEngine;
 
 /// All hosts and the network between them.

@@ -4,10 +4,13 @@ use std::sync::Arc;
 
 use crate::cluster::{Power, SimulatedCluster, View};
 use crate::kernel::SimDuration;
-use crate::model::{AppliedFault, ContainerAction, Fact, FactId, Fault, HostId, InfrastructureEvent, NoEffect, TaskId, TaskState};
+use crate::model::setup::{ClientCommand, Stimulus, TimelineEntry};
+use crate::model::{
+    AppliedFault, ContainerAction, Fact, FactId, Fault, HostId, InfrastructureEvent, NoEffect, TaskId,
+    TaskState,
+};
 use crate::node::DockerClients;
 use crate::protocol::{Effects, FullDisk};
-use crate::model::setup::{ClientCommand, Stimulus, TimelineEntry};
 
 /// Applies one entry of the timeline.
 pub(crate) fn stimulate(cluster: &mut SimulatedCluster, entry: usize, effects: &mut Effects) {
@@ -40,7 +43,12 @@ pub(crate) fn stimulate(cluster: &mut SimulatedCluster, entry: usize, effects: &
     }
 }
 
-fn run_commands(cluster: &mut SimulatedCluster, host: Option<HostId>, commands: &[ClientCommand], effects: &mut Effects) {
+fn run_commands(
+    cluster: &mut SimulatedCluster,
+    host: Option<HostId>,
+    commands: &[ClientCommand],
+    effects: &mut Effects,
+) {
     let commands: VecDeque<ClientCommand> =
         commands.iter().filter(|command| !cluster.skipped.commands.contains(&command.id)).cloned().collect();
 

@@ -43,8 +43,8 @@ mod updates;
 use std::fmt;
 
 pub use self::exception::Exception;
-pub use self::scheduling::{Coverage, scheduling_invariants};
 use self::scheduling::SchedulingChecks;
+pub use self::scheduling::{Coverage, scheduling_invariants};
 use self::seen::Seen;
 use crate::cluster::SimulatedCluster;
 use crate::kernel::{SimTime, SortedMap};

@@ -37,20 +37,21 @@ mod totals;
 mod tests;
 
 use self::availability::AvailabilityTracker;
+pub use self::availability::Readiness;
+pub use self::names::Names;
 use self::node_losses::NodeLosses;
+pub use self::object_index::{AllocatedNetwork, NodeEntry, ObjectIndex, ServiceEntry, TaskCounts, TaskEntry};
 use self::obstacles::tracker::{Moment, ObstacleTracker};
+pub use self::origins::Origins;
+pub use self::repetitions::Repetitions;
 use crate::cluster::view::View;
 use crate::kernel::{BitSet, Shared, SimDuration, SimTime, SortedSet};
-use crate::model::{AppliedFault, FactRecord, Fact, FactId, FailureCause, HostId, IdMap, NodeId, ServiceId, TrafficId};
+use crate::model::{
+    AppliedFault, Fact, FactId, FactRecord, FailureCause, HostId, IdMap, NodeId, ServiceId, TrafficId,
+};
 use crate::store::Store;
 use crate::traffic::Tally;
 use crate::volumes::Volumes;
-pub use self::availability::Readiness;
-pub use self::names::Names;
-pub use self::object_index::{AllocatedNetwork, NodeEntry, ObjectIndex, ServiceEntry, TaskCounts, TaskEntry};
-pub use self::origins::Origins;
-pub use self::repetitions::Repetitions;
-pub(crate) use self::object_index::proxy_failure;
 
 /// All metrics, in the order in which JSON and CSV list them. A metric keeps its index from one version to the next.
 pub const METRICS: &[MetricKind] = &[

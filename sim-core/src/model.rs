@@ -56,15 +56,18 @@ pub use explanation::{ExplainRequest, Explanation, Explanations};
 pub use fact::InfrastructureEvent;
 pub use fact::{Absence, MemoryShare, MissingNeed, NeedFact, NeedReaction, OomKill, OomScope};
 pub use fact::{
-    CommandId, ContainerEvent, Fact, FactId, FactRecord, FactValue, Loss,
-    ManagerEvent, NoEffect, RaftRole, RequestsFailed, SessionEvent, Subject,
+    CommandId, ContainerEvent, Fact, FactId, FactRecord, FactValue, Loss, ManagerEvent, NoEffect, RaftRole,
+    RequestsFailed, SessionEvent, Subject,
 };
 pub use fact::{DataEvent, DataFact, LeftCopy};
 pub use fact::{ProxyFact, ProxyFailure, ProxyProblem};
 pub use fact::{StandaloneEvent, StandaloneFact};
 pub use failure::{Failure, FailureCause, FailureDetail};
 pub(crate) use fault::Heading;
-pub use fault::{AppliedFault, FaultLog, Firewall, LogOnFullDisk, Packets, ContainerAction, EndSignal, Fault, Place, RegistryState, SwarmPort};
+pub use fault::{
+    AppliedFault, ContainerAction, EndSignal, Fault, FaultLog, Firewall, LogOnFullDisk, Packets, Place,
+    RegistryState, SwarmPort,
+};
 pub use file::{File, FileKind, FileReference, FileSpec, FileTarget};
 pub use ids::{
     ClusterId, FileId, HostId, IdMap, NetworkId, NodeId, ObjectId, ServiceId, TaskId, TrafficId, ZoneId,

@@ -35,25 +35,28 @@ mod tests;
 use std::sync::Arc;
 
 pub(crate) use self::activity::Shutdown;
+use self::activity::{Activity, Purpose, Stopping};
 pub(crate) use self::clients::DockerClients;
 pub(crate) use self::engine::Engine;
+use self::engine::NO_SWARM;
 pub(crate) use self::engine_state::EngineState;
 pub(crate) use self::expiry::refused_handshake;
-pub(crate) use self::own_networks::{add_removed_networks, answer as own_network_answer};
-pub(crate) use self::phase::Identity;
-pub(crate) use self::requests::EngineAnswer;
-use self::activity::{Activity, Purpose, Stopping};
-use self::engine::NO_SWARM;
+pub use self::failure::StartFailure;
 use self::life::{Life, Startup};
 use self::lock::LOCKED;
+pub(crate) use self::own_networks::{add_removed_networks, answer as own_network_answer};
+pub(crate) use self::phase::Identity;
 use self::phase::{Components, Membership, Phase};
+pub(crate) use self::requests::EngineAnswer;
 use crate::kernel::{Shared, SimDuration, Streams};
 use crate::manager::{Manager, ManagerDisk};
-use crate::model::{Setup, Cluster, FactId, HostId, NodeDescription, NodeId, NodeRole};
-use crate::protocol::{CallError, CallId, CallResult, Component, Effects, Generations, LocalState, LogId, NodeTimer, RaftRequest, ReplyTo, Request, Response, RpcMessage, Status, StatusCode, StoreEntry, Timer};
+use crate::model::{Cluster, FactId, HostId, NodeDescription, NodeId, NodeRole, Setup};
+use crate::protocol::{
+    CallError, CallId, CallResult, Component, Effects, Generations, LocalState, LogId, NodeTimer,
+    RaftRequest, ReplyTo, Request, Response, RpcMessage, Status, StatusCode, StoreEntry, Timer,
+};
 use crate::raft::{Disk, RaftId};
 use crate::worker::Agent;
-pub use self::failure::StartFailure;
 
 /// How long a starting engine waits for its node before it serves clients (spec control-plane 1.3).
 const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(20);

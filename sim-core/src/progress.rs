@@ -18,7 +18,7 @@ use crate::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use crate::manager::api::find_service;
 use crate::model::command::{ClientWait, DockerCommand, ServiceCommand, ServiceCreate, StackCommand};
 use crate::model::details::ObjectChange;
-use crate::model::{CommandId, Fact, FactRecord, Fault, HostId, Setup, ServiceId, Stimulus};
+use crate::model::{CommandId, Fact, FactRecord, Fault, HostId, ServiceId, Setup, Stimulus};
 use crate::store::Store;
 
 /// The progress that one client showed while it waited for one service.

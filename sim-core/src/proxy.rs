@@ -21,11 +21,13 @@ use std::panic::RefUnwindSafe;
 use std::sync::Arc;
 
 pub(crate) use self::catalog::{Address, ListedService, ListedTask, Owner, Surroundings, catalog};
+pub use self::listing::{ListedRoute, ListedUpstream};
+pub use self::review::{
+    Declared, DeclaredPort, DeclaredRoute, INGRESS, Notice, ProxySettings, Reviewer, RouteKind,
+};
+use self::routing::Routing;
 pub(crate) use self::routing::{Action, Destination, Forward, Upstream};
 pub(crate) use self::running::RunningProxy;
-pub use self::listing::{ListedRoute, ListedUpstream};
-pub use self::review::{Declared, DeclaredPort, DeclaredRoute, INGRESS, Notice, ProxySettings, Reviewer, RouteKind};
-use self::routing::Routing;
 use crate::kernel::{SimDuration, Stream};
 use crate::model::setup::{ProxyKind, ProxySetup, RequestUrl};
 use crate::model::spec::{ContainerSpec, ServiceSpec};

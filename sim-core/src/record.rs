@@ -22,9 +22,11 @@ use self::quotations::as_displayed;
 use self::reachability::ReachabilityHistory;
 use crate::cluster::View;
 use crate::kernel::{BitSet, SimTime};
-use crate::metrics::{Label, Measurement, Metrics, ObjectIndex, Origins, ReachabilityChange, Repetitions, Totals};
+use crate::metrics::{
+    Label, Measurement, Metrics, ObjectIndex, Origins, ReachabilityChange, Repetitions, Totals,
+};
 use crate::model::details::CommandDetails;
-use crate::model::{BackendEvent, CommandId, FactRecord, Fact, FactId, ServiceId, Setup};
+use crate::model::{BackendEvent, CommandId, Fact, FactId, FactRecord, ServiceId, Setup};
 use crate::progress::{Clients, ServiceProgress};
 use crate::run::{Observer, Simulation};
 use crate::traffic::Tally;
@@ -208,7 +210,8 @@ impl Recorder {
         objects.allocated_networks = self.networks.allocated;
         objects.repetitions = self.repetitions;
         objects.request_reasons = view.request_reasons().into();
-        let details = self.facts.iter().filter(|record| record.fact.is_detail()).map(|record| record.id).collect();
+        let details =
+            self.facts.iter().filter(|record| record.fact.is_detail()).map(|record| record.id).collect();
         Recording {
             setup: Arc::clone(view.shared_setup()),
             details,
@@ -231,13 +234,11 @@ impl Recording {
         Some(&self.facts[self.place(id)?])
     }
 
-
     /// The networks that have got their subnets, including those that were removed. Empty if no facts were kept.
     #[must_use]
     pub fn allocated_networks(&self) -> &[crate::metrics::AllocatedNetwork] {
         &self.census.allocated_networks
     }
-
 
     /// The volumes at the end, and all that has happened to the data in them.
     #[must_use]
@@ -348,7 +349,6 @@ impl Observer for Recorder {
             self.keep(record);
         }
     }
-
 
     fn instant_over(&mut self, time: SimTime, view: View<'_>) {
         if let Some(sampler) = &mut self.sampler {

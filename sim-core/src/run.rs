@@ -8,18 +8,18 @@ mod stepping;
 use std::sync::Arc;
 
 pub use self::hosts::HostState;
-pub use crate::invariants::Violation;
 use crate::cluster::engine_api::engine_document;
 use crate::cluster::{EngineQuery, EngineRefusal, EngineView, SimulatedCluster, View};
 use crate::inject;
 use crate::invariants::Checks;
+pub use crate::invariants::Violation;
 use crate::kernel::{Digest, Shared, SimDuration, SimTime, StateDigest};
-use crate::model::setup::{Setup, Stimulus, TimelineEntry, Traffic, RequestUrl, ClientNetwork};
-use crate::model::{ExplainRequest, Explanation, FactRecord, HostId, Setup, TrafficId, CommandId};
+use crate::model::details::CommandDetails;
+use crate::model::setup::{ClientNetwork, RequestUrl, Setup, Stimulus, TimelineEntry, Traffic};
+use crate::model::{CommandId, ExplainRequest, Explanation, FactRecord, HostId, TrafficId};
 use crate::policy::{PolicyExplanation, SharedPolicy};
 use crate::protocol::{Effects, Event};
 use crate::volumes::Volumes;
-use crate::model::details::CommandDetails;
 
 /// Observes a run between events. A run has the same hash with and without observers.
 pub trait Observer {
@@ -344,7 +344,6 @@ impl Simulation {
         self.cluster.awaited.first().map(|(at, _)| *at)
     }
 
-
     /// Adds a source of requests, which begins with its entry in the timeline.
     pub fn add_traffic(&mut self, traffic: Traffic) -> TrafficId {
         self.cluster.traffic.before_change(self.effects.now());
@@ -422,7 +421,6 @@ impl Simulation {
         }
         self.facts = facts;
     }
-
 
     #[inline(always)]
     fn show_fact(&mut self, record: &FactRecord, observer: &mut dyn Observer) {

@@ -49,27 +49,32 @@ mod tests;
 use std::sync::Arc;
 
 use self::bulk::Bulk;
+pub use self::call_trees::CALLS_MAX;
+pub(crate) use self::cluster_view::{ClusterView, failure_of};
 use self::departures::Departure;
 use self::diagnosis::Answers;
+pub use self::flows::{Flow, Flows};
 use self::frozen_hosts::FrozenHost;
 use self::icmp::IcmpLimiter;
 use self::losses::Losses;
 use self::meter::Meter;
+pub(crate) use self::meter::TrafficSteps;
+pub use self::meter::{LatencyHistogram, RECENT_MAX, RequestStats, ServiceLoad};
 use self::reasons::{ReasonId, RequestReasons};
 use self::request::{FailedAttempt, Kind, List, Phase, RequestId, Requests};
 use self::server::{AnnouncedState, End, Server, Servers};
 use self::source::RequestSource;
-use crate::kernel::{EventQueue, Shared, SimDuration, SimTime, SortedMap, SortedSet, StateDigest, Stream, Streams};
-use crate::model::{Setup, BackendChange, BackendEvent, FactId, Failure, HostId, ObjectId, PortConfig, ProxyFailure, RequestsFailed, ServiceId, TaskId, TrafficId, TransportProtocol};
+pub use self::tally::{Counts, LATE_AFTER, Tally};
+use crate::kernel::{
+    EventQueue, Shared, SimDuration, SimTime, SortedMap, SortedSet, StateDigest, Stream, Streams,
+};
 use crate::model::setup::{Load, ProxySetup, Traffic as Plan};
+use crate::model::{
+    BackendChange, BackendEvent, FactId, Failure, HostId, ObjectId, PortConfig, ProxyFailure, RequestsFailed,
+    ServiceId, Setup, TaskId, TrafficId, TransportProtocol,
+};
 use crate::protocol::{NetworkOrder, Program};
 use crate::proxy::RunningProxy;
-pub use self::call_trees::CALLS_MAX;
-pub use self::flows::{Flow, Flows};
-pub use self::meter::{LatencyHistogram, RECENT_MAX, RequestStats, ServiceLoad};
-pub use self::tally::{Counts, LATE_AFTER, Tally};
-pub(crate) use self::cluster_view::{ClusterView, failure_of};
-pub(crate) use self::meter::TrafficSteps;
 
 /// How long a node marks the packets of a port for a new load balancer that has no backend yet (spec networking 7.1).
 const PORT_HANDOVER: SimDuration = SimDuration::from_millis(30);

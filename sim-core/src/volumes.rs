@@ -9,14 +9,14 @@ mod storage;
 mod uses;
 
 pub(crate) use self::objects::VolumeError;
-pub(crate) use self::storage::is_shared_folder;
 pub use self::replicas::ReplicaData;
+pub(crate) use self::storage::is_shared_folder;
 pub use self::uses::cannot_hold_data;
 
 use self::containers::ContainerMounts;
 use self::replicas::{Content, Replica, ReplicaKey, Start};
 use crate::kernel::{Digest, SimTime, SortedMap, StateDigest};
-use crate::model::{Setup, DataCertainty, DataCopy, DataEvent, DataFact, HostId, TaskId, Volume};
+use crate::model::{DataCertainty, DataCopy, DataEvent, DataFact, HostId, Setup, TaskId, Volume};
 
 /// The volumes of all hosts, and what has happened to the data in them.
 #[derive(Clone, Debug, Default)]

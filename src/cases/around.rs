@@ -8,8 +8,11 @@ use proptest::prelude::any;
 use proptest::strategy::{NewTree, Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
 use scenarios::runner::{NoRunObserver, RunObserver};
-use storms::around::{Base, Bounds, Case, Changes, ControllerOutcome, CrashPoints, Ending, Exercise, Forks, Outcome, Properties, Window, coverage, expectation_lines, overlooks_zones, search, simpler, untested};
 use sim_core::kernel::Stream;
+use storms::around::{
+    Base, Bounds, Case, Changes, ControllerOutcome, CrashPoints, Ending, Exercise, Forks, Outcome,
+    Properties, Window, coverage, expectation_lines, overlooks_zones, search, simpler, untested,
+};
 
 use super::check::{self, Check, Failed};
 use super::controllers;

@@ -7,11 +7,11 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use reports::formats::controllers::{CONTROLLER_LINES_MAX, controllers_text};
 use reports::locale::Locale;
 use reports::plural;
-use scenarios::edit;
 use scenarios::cluster::Trial;
+use scenarios::edit;
 use scenarios::runner::RunObserver;
-use storms::around::{Ending, Window};
 use serde_json::Map;
+use storms::around::{Ending, Window};
 
 use super::{Exercised, FaultKind};
 use crate::scenario::Untested;

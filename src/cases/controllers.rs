@@ -1,5 +1,7 @@
 //! The search around a scenario for a harness whose controllers are processes.
-use storms::around::{Base, Case, ControllerOutcome, Ending, Exercise, Outcome, coverage, search_controllers};
+use storms::around::{
+    Base, Case, ControllerOutcome, Ending, Exercise, Outcome, coverage, search_controllers,
+};
 
 use super::check::{Check, Failed};
 use super::{CheckFailure, Coverage};

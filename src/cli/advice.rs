@@ -1,9 +1,9 @@
 //! Makes the further runs about the incidents of a run, in parallel and with progress: without their causes, and with each piece of advice.
+use advice::remedies::Runner;
+use advice::setbacks::{RepairResult, RepairTrial};
+use advice::{self, Trial};
 use reports::{LossCounts, Remedy};
 use scenarios::Scenario;
-use advice::setbacks::{RepairResult, RepairTrial};
-use advice::remedies::Runner;
-use advice::{self, Trial};
 use scenarios::runner::RunOutcome;
 
 use crate::{parallel, progress};

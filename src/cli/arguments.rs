@@ -314,7 +314,7 @@ pub(crate) struct PlanArguments {
     #[arg(value_hint = ValueHint::FilePath)]
     pub(crate) cluster: Vec<String>,
     /// As for `docker stack deploy`: always, changed or never; overrides x-swarm-sim [default: always]
-    #[arg(long, value_name = "WHEN", value_parser = plans::inputs::stated::resolve_image)]
+    #[arg(long, value_name = "WHEN", value_parser = from_stack::inputs::stated::resolve_image)]
     pub(crate) resolve_image: Option<sim_core::model::command::ResolveImage>,
     #[command(flatten)]
     pub(crate) stacks: StackArguments,

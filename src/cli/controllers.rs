@@ -12,8 +12,8 @@ mod sockets;
 use reports::analysis::controllers::{ControllerDefect, TickEnd};
 use reports::analysis::verdict_notes::VerdictNotes;
 use reports::wording::time::time_as_written;
-use scenarios::controllers::DeclaredController;
 use scenarios::cluster::processes::seam::SharedProgram;
+use scenarios::controllers::DeclaredController;
 use scenarios::runner::RunOutcome;
 use scenarios::{Problem, Scenario, ScenarioError, ScenarioErrors, suggest};
 
@@ -52,7 +52,7 @@ impl Programs {
             let problem = Problem::Refused(format!("the controller {name} has no command"));
             let help =
                 format!("add `--controller {name}='COMMAND'`, which `run`, `test`, `why` and `storm` take");
-            return Err(ScenarioError { at: at.clone(), problem, help }.into());
+            return Err(ScenarioError::new(at.clone(), problem, help).into());
         }
         scenario.programs.clone_from(&self.0);
         Ok(())

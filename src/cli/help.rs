@@ -7,7 +7,7 @@ use std::fmt::Write as _;
 
 use clap::builder::{StyledStr, Styles};
 use clap::{Command, CommandFactory};
-use reports::wording::text::wrapped;
+use reports::wording::text::wrap;
 
 pub(crate) use self::pages::{EXIT_CODES, Example, FIRST_EXAMPLES, GROUPS, Page, QUESTIONS};
 use crate::arguments::Arguments;
@@ -94,7 +94,7 @@ fn described_commands(program: &Command) -> String {
         let _ = writeln!(text, "{header}{}:{header:#}", group.title);
         for command in group.commands.iter().filter_map(|page| program.find_subcommand(page.command)) {
             let name = command.get_name();
-            let about = wrapped(&about(command), about_width, 0).join(&format!("\n{}", " ".repeat(indent)));
+            let about = wrap(&about(command), about_width, 0).join(&format!("\n{}", " ".repeat(indent)));
             let _ = writeln!(text, "  {literal}{name:name_width$}{literal:#}  {about}");
         }
         text.push('\n');

@@ -7,14 +7,14 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::{Duration, Instant};
 
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle, WeakProgressBar};
+pub(crate) use reports::progress::Unit;
 use reports::progress::listen;
 use scenarios::Scenario;
 use scenarios::budget::Meter;
 use scenarios::runner::{RunObserver, StateHashes};
 use sim_core::Simulation;
-use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::kernel::SimTime;
-pub(crate) use reports::progress::Unit;
+use sim_core::metrics::time_series::SeriesOptions;
 
 use self::forecast::Forecast;
 

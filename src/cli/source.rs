@@ -15,7 +15,7 @@ pub(crate) mod year;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-pub(crate) use plans::scenario::STATED_NODES;
+pub(crate) use from_stack::scenario::STATED_NODES;
 use plans::audit::year::Year;
 use reports::analysis::untested::{Untested, UntestedKind};
 use scenarios::declared::{generated_label, mark_generated};

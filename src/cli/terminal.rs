@@ -122,7 +122,10 @@ pub(crate) fn show(
         if !is_typed || exchanges.len() > 1 {
             let host = lab.cluster().objects().names().host(exchange.host);
             let line = exchange.line.replace('\n', &format!("\n{CONTINUED}"));
-            text.push(Tone::Command, sim_core::model::setup::shell::prompt(host, exchange.container.as_deref()) + &line);
+            text.push(
+                Tone::Command,
+                sim_core::model::setup::shell::prompt(host, exchange.container.as_deref()) + &line,
+            );
             text.end_line();
         }
         text.append(reports::shell::output(exchange, locale));

@@ -6,8 +6,8 @@ use std::thread::JoinHandle;
 
 use daemon::ControllerApi;
 use reports::analysis::controllers::ControllerDefect;
-use scenarios::controllers::DeclaredController;
 use scenarios::cluster::processes::seam::{EngineApi, Process, Program, Resume, Yield};
+use scenarios::controllers::DeclaredController;
 use sim_core::model::{HostId, Setup};
 
 use super::client::{Disk, lock};

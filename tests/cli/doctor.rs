@@ -9,14 +9,14 @@ use std::fs;
 use std::path::Path;
 use std::sync::Arc;
 
-use expect_test::expect_file;
-use plans::dump::{Digests, conceal_with_engine};
-use plans::doctor::Checkup;
-use scenarios::cluster::secs;
 use dumps::engine::LocalEngine;
 use dumps::read::read_with_engine;
 use dumps::{Dump, DumpFile};
+use expect_test::expect_file;
+use from_stack::dump::{Digests, conceal_with_engine};
+use plans::doctor::Checkup;
 use scenarios::budget::Meter;
+use scenarios::cluster::secs;
 use scenarios::{Cluster, Scenario, ScenarioOptions};
 use serde_json::Value;
 use sim_core::cluster::engine_api::engine_document;

@@ -271,7 +271,8 @@ fn objects_of(path: &Path) -> Vec<(&'static str, Value)> {
 
 #[test]
 fn the_deployed_file_changes_nothing_in_recorded_dumps() {
-    for case in ["tests/conformance/data/proxy/unchanged-redeploy", "tests/testdata/plans/04-restart-policy"] {
+    for case in ["tests/conformance/data/proxy/unchanged-redeploy", "tests/testdata/plans/04-restart-policy"]
+    {
         let case = Path::new(env!("CARGO_MANIFEST_DIR")).join(case);
         let mut objects = objects_of(&case.join("cluster.json"));
         let stub = Stub::new("dump-recorded", &objects);

@@ -2,15 +2,15 @@
 use std::fmt::Write;
 use std::fs;
 
+use advice::setbacks::{RepairTrial, find_repairs};
 use expect_test::expect_file;
 use reports::analysis::anomalies::Anomaly;
-use reports::analysis::repairs::{RepairSubject, RepairVerdict};
 use reports::analysis::profile::Role;
+use reports::analysis::repairs::{RepairSubject, RepairVerdict};
 use reports::analysis::roles::Roles;
 use reports::analysis::setbacks::Setback;
 use reports::locale::Locale;
 use reports::{Run, ScenarioInfo};
-use advice::setbacks::{RepairTrial, find_repairs};
 use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
 use scenarios::{Scenario, ScenarioOptions};
 use sim_core::Keep;

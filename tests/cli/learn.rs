@@ -6,8 +6,8 @@ use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::path::Path;
 
-use reports::locale::Locale;
 use missions::course;
+use reports::locale::Locale;
 use serde_json::Value;
 
 use crate::common::{ProgramOutput, command, finish, folder, run};

@@ -2,8 +2,8 @@
 use std::cell::Cell;
 
 use reports::locale::Locale;
-use scenarios::runner::live::LiveRun;
 use scenarios::runner::RunObserver;
+use scenarios::runner::live::LiveRun;
 use scenarios::{Scenario, ScenarioOptions, lab};
 use serde_json::{Value, json};
 use sim_core::kernel::SimTime;

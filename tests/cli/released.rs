@@ -1,8 +1,8 @@
 //! What the releases have written, opened by today's program.
 mod corrected;
-mod scenario_files;
 mod interface;
 mod pins;
+mod scenario_files;
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -135,7 +135,8 @@ fn one_bad_file_stops_all_runs_before_they_begin() {
 
 #[test]
 fn recordings_are_compared_class_by_class() {
-    let data = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/conformance/data/scheduler/constraints.jsonl");
+    let data =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/conformance/data/scheduler/constraints.jsonl");
     let path = data.to_str().expect("the path is text");
     let ran = run(&folder("conform"), &["conform", "scheduler", path]);
     assert_eq!((ran.code, ran.stderr.as_str()), (0, ""));

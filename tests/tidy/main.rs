@@ -22,10 +22,9 @@ const CRATES: Layers = &[
     &["sim-core", "sim-core-tests", "stacks"],
     &["reports", "docker-commands", "kubernetes"],
     &["side-by-side"],
-    &["scenarios-core"],
-    &["advice", "dumps", "levels", "missions", "trials", "resolver"],
-    &["storms"],
     &["scenarios"],
+    &["advice", "dumps", "levels", "missions", "trials", "resolver"],
+    &["storms", "from-stack"],
     &["plans", "sweeps", "viewer", "conformance", "benches"],
     &["daemon", "browser"],
     &["swarm-sim"],
@@ -54,7 +53,8 @@ const MODULES: &[(&str, Layers)] = &[
     ),
     ("reports/src/lib.rs", &[&["analysis"], &["wording"], &["formats"]]),
     ("scenarios/src/lib.rs", &[&["file"], &["resolve"], &["cluster"], &["lab"], &["load"], &["runner"]]),
-    ("tools/plans/src/lib.rs", &[&["inputs"], &["trial"], &["findings"], &["plan", "audit"], &["render"]]),
+    ("scenarios/from-stack/src/lib.rs", &[&["inputs"], &["trial"], &["scenario"]]),
+    ("tools/plans/src/lib.rs", &[&["findings"], &["plan", "audit"], &["render"]]),
     (
         "tools/daemon/src/lib.rs",
         &[

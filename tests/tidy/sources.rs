@@ -40,7 +40,8 @@ pub fn sources(folder: impl AsRef<Path>, ending: &str) -> Vec<Source> {
     for name in names.iter().map(|name| name.to_string_lossy()) {
         let path = folder.join(&*name);
         let on_disk = workspace.join(&path);
-        let is_generated = ["target", "node_modules"].contains(&&*name) || on_disk.join("CACHEDIR.TAG").exists();
+        let is_generated =
+            ["target", "node_modules"].contains(&&*name) || on_disk.join("CACHEDIR.TAG").exists();
         if is_generated || name.starts_with('.') {
             continue;
         }

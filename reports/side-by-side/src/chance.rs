@@ -2,7 +2,6 @@
 
 use kubernetes::setup::Kind;
 use reports::{on_one_line, phrases};
-use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::{SimTime, SortedSet};
 
 use crate::sides::ServiceRun;

@@ -4,9 +4,9 @@ use std::sync::Arc;
 use kubernetes::Fact;
 use kubernetes::fact::{NodeEvent, PodEvent, Progress, WorkloadEvent};
 use sim_core::Recording;
-use sim_core::model::{Setup, self, TaskId, UpdateState};
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::metrics::{ServiceEntry, keys};
+use sim_core::model::{self, Setup, TaskId, UpdateState};
 
 use crate::translation::{EXTENSION_MAX, Translation};
 
@@ -36,7 +36,7 @@ impl End {
         if self == End::AsPlanned {
             return recording.ended;
         }
-        let translation = Translation::new(&Setup::from(Arc::new(setup.clone())), recording);
+        let translation = Translation::new(setup, recording);
         let limit = recording.ended + EXTENSION_MAX;
         let mut last = last_reaction(translation.setup, recording.census.names().seed(), limit);
         if is_swarm_busy(recording, &translation.run_once) {

@@ -26,20 +26,20 @@ mod words;
 use std::sync::Arc;
 
 use kubernetes::Outcome;
+pub use kubernetes::setup::{Amount, Budget};
 use reports::progress;
 use sim_core::Recording;
-use sim_core::model::{Setup, HostId, ObjectId};
 use sim_core::kernel::SimTime;
-pub use kubernetes::setup::{Amount, Budget};
+use sim_core::model::{HostId, ObjectId, Setup};
 
 pub use self::horizon::End;
 pub use self::metrics::{Measure, Metric, Value};
 pub use self::settings::Settings;
-pub use self::why::{Explanation, UnknownSubject};
 use self::sides::Side;
 use self::translation::Translation;
 use self::trials::Trial;
 use self::unmodelled::GapFinder;
+pub use self::why::{Explanation, UnknownSubject};
 use self::words::System;
 
 /// Both runs, and what can be said about them.
@@ -77,11 +77,10 @@ impl Comparison {
     #[must_use]
     pub fn new(setup: &Setup, recording: &Recording, end: End) -> Self {
         let seed = recording.census.names().seed();
-        let input = &Setup::from(Arc::new(setup.clone()));
-        let mut translation = Translation::new(input, recording);
+        let mut translation = Translation::new(setup, recording);
         let run = |translation: &Translation| {
             let outcome = run_kubernetes(&translation.setup, seed, recording.ended);
-            let swarm = Side::of_swarm(input, recording, translation);
+            let swarm = Side::of_swarm(setup, recording, translation);
             let kubernetes = Side::of_kubernetes(translation, &outcome);
             Runs { swarm, kubernetes, outcome }
         };
@@ -92,7 +91,7 @@ impl Comparison {
         }
         let Runs { swarm, kubernetes, outcome } = runs;
         translation.gaps = GapFinder {
-            input,
+            input: setup,
             recording,
             translation: &translation,
             outcome: &outcome,

@@ -1,7 +1,7 @@
 //! The same metrics for both systems, computed by the same code.
 use std::fmt;
 
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedSet};
 
 use crate::sides::{Interval, ServiceRun, Side, Update};
 use crate::translation::Gaps;

@@ -4,7 +4,7 @@ mod sentences;
 mod swarm;
 
 use reports::phrases;
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 
 pub(crate) use self::sentences::Narrator;
 use crate::words::{HAS, IS, Sentence, Verb, Weight};

@@ -2,7 +2,7 @@
 //! line.
 
 use reports::{Tone, on_one_line, phrases};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 
 use crate::Comparison;
 use crate::sides::Side;

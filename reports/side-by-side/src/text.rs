@@ -3,7 +3,7 @@ mod story;
 
 use reports::phrases::wrap;
 use reports::{Table, Text, Tone, on_one_line};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect};
 
 use crate::trials::Trial;
 use crate::words::{System, span, time};
@@ -22,7 +22,7 @@ const BRIEF_METRICS_MAX: usize = 6;
 const FROM_SOURCE: &str = "Its kubelet and kube-proxy follow the source code, not recordings.";
 
 fn paragraph(text: &mut Text, tone: Tone, words: &str, columns: usize) {
-    for line in wrap_hanging(words, columns) {
+    for line in wrap(words, columns, 2) {
         text.push(tone, line);
         text.end_line();
     }
@@ -316,12 +316,4 @@ impl Comparison {
         let effects = if effects.is_empty() { String::new() } else { format!(": {}", effects.join("; ")) };
         format!("{}{effects}. {}", trial.change, trial.remark).trim_end().to_owned()
     }
-}
-
-/// Wraps a sentence to the width `column`, with a hanging indent.
-fn wrap_hanging(sentence: &str, column: usize) -> Vec<String> {
-    let first = wrap(sentence, column).into_iter().next().unwrap_or_default();
-    let rest: Vec<&str> = sentence.split_whitespace().skip(first.split_whitespace().count()).collect();
-    let rest = wrap(&rest.join(" "), column - 2).into_iter().map(|row| format!("  {row}"));
-    [first].into_iter().chain(rest).collect()
 }

@@ -19,16 +19,16 @@ use std::sync::Arc;
 use kubernetes::setup::{Action, NodeSpec};
 use reports::{Tone, on_one_line, phrases};
 use sim_core::Recording;
-use sim_core::model::{Setup, Availability, CommandId, Fact, HostId, NodeId, NodeRole};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::model::setup::{Start, Stimulus};
+use sim_core::model::{Availability, CommandId, Fact, HostId, NodeId, NodeRole, Setup};
 
 pub(crate) use self::gaps::Gaps;
 pub(crate) use self::notes::Notes;
 pub(crate) use self::open_choices::EXTENSION_MAX;
-pub(crate) use self::workload::{may_give_up, ports};
 use self::open_choices::OpenChoices;
 use self::workload::Service;
+pub(crate) use self::workload::{may_give_up, ports};
 use crate::Settings;
 use crate::words::{Line, Weight};
 
@@ -91,6 +91,8 @@ struct Translator<'a> {
     down: SortedSet<HostId>,
     /// The hosts that have been Down since the start. Their nodes are cordoned until they come up.
     never_up: SortedSet<HostId>,
+    /// The commands with which a host adopts an address.
+    adoptions: SortedMap<CommandId, Ipv4Addr>,
     /// The addresses that hosts have adopted during the run.
     addresses: SortedMap<HostId, Ipv4Addr>,
     /// The hosts that have left the swarm.
@@ -126,6 +128,10 @@ impl Translation {
             rejoined: SortedSet::new(),
             down: SortedSet::new(),
             never_up: SortedSet::new(),
+            adoptions: swarm
+                .commands()
+                .filter_map(|command| Some((command.id, command.adopts_address?)))
+                .collect(),
             addresses: SortedMap::new(),
             left: SortedSet::new(),
             has_swarm: swarm.start != Start::Empty,
@@ -176,7 +182,7 @@ impl Translator<'_> {
             self.now = record.time;
             if let Fact::Command { command, host, line } = &record.fact {
                 self.command(*command, *host, line);
-            } else if let Some(fault) = self.recording.record.fact.fault() {
+            } else if let Some(fault) = record.fact.fault() {
                 self.fault(fault);
             } else if let Fact::NodeCreated { node, host } = record.fact {
                 self.join(node, host);

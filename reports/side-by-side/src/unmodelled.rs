@@ -6,9 +6,11 @@ use kubernetes::Outcome;
 use kubernetes::fact::{ContainerEvent, Deletion, PodEvent};
 use kubernetes::setup::{Action, Command};
 use sim_core::Recording;
-use sim_core::model::{Fact, Setup, DataCertainty, DataEvent, NeedFact, OomScope, ServiceMode, ServiceSpec, TaskId, TaskState};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::model::setup::{Origin, SecondWriter};
+use sim_core::model::{
+    DataCertainty, DataEvent, Fact, NeedFact, OomScope, ServiceMode, ServiceSpec, Setup, TaskId, TaskState,
+};
 
 use crate::sides::Side;
 use crate::translation::{Gaps, Translation, may_give_up};

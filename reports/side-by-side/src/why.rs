@@ -50,7 +50,7 @@ impl Explanation {
             Tone::Heading,
             format!("{} under Kubernetes, at {}\n", on_one_line(&self.subject), time(self.at)),
         );
-        for line in self.summary.iter().flat_map(|sentence| wrap(sentence, columns.max(40) - 2)) {
+        for line in self.summary.iter().flat_map(|sentence| wrap(sentence, columns.max(40) - 2, 0)) {
             text.plain(format!("  {line}\n"));
         }
         let mut table = Table::new().indent(2).align_right(0..1);

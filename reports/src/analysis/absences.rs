@@ -1,10 +1,10 @@
 //! Why hosts take no part in their swarm at some moment, as the faults and the facts since their last sessions have it.
 use sim_core::Recording;
-use sim_core::node::StartFailure;
-use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{Fault, DockerCommand, Fact, FactId, HostId, NodeRole, SessionEvent};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
+use sim_core::metrics::conditions::Conditions;
 use sim_core::model::command::SwarmCommand;
+use sim_core::model::{DockerCommand, Fact, FactId, Fault, HostId, NodeRole, SessionEvent};
+use sim_core::node::StartFailure;
 
 /// A host that takes no part in its swarm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

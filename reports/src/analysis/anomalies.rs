@@ -11,7 +11,7 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 use sim_core::invariants::Exception;
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap};
 use sim_core::model::{CommandId, FactId, ServiceSpec, Setup};
 use sim_core::{Recording, RestartRefusal};
 

@@ -12,8 +12,8 @@ mod pieces;
 use std::cmp::Reverse;
 use std::ops::Range;
 
-use sim_core::metrics::obstacles::Recovery;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
+use sim_core::metrics::obstacles::Recovery;
 use sim_core::model::command::{DockerCommand, StackCommand};
 use sim_core::model::{CommandId, NodeId, NodeState, ServiceId, ServiceMode};
 

@@ -1,8 +1,10 @@
 //! How long nodes kept sending connections to backends at which requests failed.
 
 use sim_core::Recording;
-use sim_core::model::{Fault, BackendEvent, Fact, FactRecord, Failure, HostId, RequestsFailed, TaskId, TrafficId};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
+use sim_core::model::{
+    BackendEvent, Fact, FactRecord, Failure, Fault, HostId, RequestsFailed, TaskId, TrafficId,
+};
 
 /// A backend in the load balancer of one node.
 pub(crate) type NodeBackend = (HostId, TaskId);
@@ -105,7 +107,7 @@ fn dropped_backends<T>(
 ) -> Vec<NodeBackend> {
     // A host has no backends after it has lost power, or when a new engine starts.
     if let Some(Fault::Crash { hosts } | Fault::LoseDisk { hosts } | Fault::Restart { hosts }) =
-        recording.record.fact.fault()
+        record.fact.fault()
     {
         return failures.keys().copied().filter(|(host, _)| hosts.contains(host)).collect();
     }

@@ -129,9 +129,9 @@ impl Blames {
         let has_rejections = || recording.census.tasks().any(|(_, task)| task.state == TaskState::Rejected);
         let is_needed = has_losses || !recording.census.faults().all().is_empty() && has_rejections();
         if !is_needed {
- return Blames::default();
- }
- let setup = &*recording.setup;
+            return Blames::default();
+        }
+        let setup = &*recording.setup;
         let tasks = Tasks::of(recording, setup);
         let faults = FaultIndex::of(recording);
         let blamed = |(record, blame): (&FactRecord, Blame)| {

@@ -115,7 +115,6 @@ impl<'a> Causes<'a> {
     }
 }
 
-
 /// True if a container has exited, or was lost with its host.
 pub(crate) fn ends_container(fact: &Fact) -> bool {
     matches!(fact, Fact::Container { event: ContainerEvent::Exited { .. } | ContainerEvent::Lost, .. })

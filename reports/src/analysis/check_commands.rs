@@ -3,8 +3,8 @@
 
 use shell::{Call, outline, outline_of_check, script_at};
 use sim_core::Recording;
-use sim_core::model::{Fact, NeedFact, NeedReaction, NetworkId, ServiceId, ServiceSpec};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::model::{Fact, NeedFact, NeedReaction, NetworkId, ServiceId, ServiceSpec};
 
 use crate::analysis::cycles::cycles;
 

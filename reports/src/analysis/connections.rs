@@ -3,7 +3,7 @@
 //! The skew counts connections and not answers, because an older task has answered more even if the load is even.
 use std::cmp::Reverse;
 
-use sim_core::kernel::{SortIndirect, Ratio, SimTime, SortedMap};
+use sim_core::kernel::{Ratio, SimTime, SortIndirect, SortedMap};
 use sim_core::model::{ObjectId, TaskId, TrafficId};
 
 use crate::Run;

@@ -1,9 +1,9 @@
 //! Finds tasks that end in the same way again and again, so that the story can tell it once.
 
 use sim_core::Recording;
-use sim_core::record::restart_loops::{own_end, uniform_loops};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::{Fact, TaskId};
+use sim_core::record::restart_loops::{own_end, uniform_loops};
 
 /// The loops of a run. In each, a task and its successors ended in the same way.
 #[derive(Debug, Default)]

@@ -1,8 +1,10 @@
 //! Services that cannot start because each needs the next one first.
 
 use sim_core::Recording;
-use sim_core::model::{Fact, FactRecord, Absence, FactId, MissingNeed, NeedFact, NeedReaction, ServiceId, TaskId, TaskState};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
+use sim_core::model::{
+    Absence, Fact, FactId, FactRecord, MissingNeed, NeedFact, NeedReaction, ServiceId, TaskId, TaskState,
+};
 
 use crate::analysis::cycles::cycles;
 

@@ -143,7 +143,7 @@ fn is_crash(origin: &FactRecord) -> bool {
 fn is_loss(fact: &Fact) -> bool {
     matches!(fact, Fact::NodeStatus { to: NodeState::Down, .. } | Fact::NodeAvailability { .. })
         || matches!(fact, Fact::NodeRemoved { .. } | Fact::Container { .. })
-        || is_fault_cause(fact)
+        || fact.fault().is_some()
         || matches!(fact, Fact::TaskState { to, .. } if to.is_terminal())
 }
 

@@ -1,6 +1,6 @@
 //! What the answers of a service depend on: routes through proxies, calls and ports.
-use sim_core::model::{Fact, HostId, ProxyFact, ServiceId, Subject};
 use sim_core::model::setup::{Origin, Traffic};
+use sim_core::model::{Fact, HostId, ProxyFact, ServiceId, Subject};
 
 use crate::Run;
 use crate::analysis::blame::is_client;

@@ -1,13 +1,13 @@
 //! Finds the harm that a run ends with, as a check in CI needs it: one entry for each kind and subject.
 //!
 //! It reads the same records as the answer, but no facts, so that `test` gets the same list as `run`.
+use sim_core::kernel::{SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::metrics::impact::is_from_users;
+use sim_core::metrics::keys;
 use sim_core::metrics::obstacles::{GapEnd, UpdateOutcome};
 use sim_core::model::obstacle::Obstacle;
-use sim_core::kernel::{SortIndirect, SimTime, SortedMap, SortedSet};
-use sim_core::record::restart_loops::replica;
-use sim_core::metrics::keys;
 use sim_core::model::{DataState, ServiceId, ServiceMode, TaskState, UpdateState};
+use sim_core::record::restart_loops::replica;
 use sim_core::{Recording, View};
 
 use crate::analysis::anomalies::exits::leaves_stopped;

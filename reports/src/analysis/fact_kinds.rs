@@ -2,7 +2,10 @@
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::node::{CallFailure, NodeMessage};
 use sim_core::model::task::NonZeroExit;
-use sim_core::model::{BackendEvent, ContainerEvent, Fact, FactRecord, Loss, ManagerEvent, NodeRole, NodeState, RaftRole, SessionEvent, Subject, TaskId, TaskState, UpdateState};
+use sim_core::model::{
+    BackendEvent, ContainerEvent, Fact, FactRecord, Loss, ManagerEvent, NodeRole, NodeState, RaftRole,
+    SessionEvent, Subject, TaskId, TaskState, UpdateState,
+};
 
 /// The importance of a fact in the story.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -165,7 +168,7 @@ kinds! {
     BackendsRemoved => Step,
 
     // Details, which remarks tell.
-    Other => Step,
+    Detail => Step,
 }
 
 impl FactKind {
@@ -212,7 +215,7 @@ pub(crate) fn kind_of(record: &FactRecord, objects: &ObjectIndex) -> FactKind {
         | Fact::MemoryInUse(_)
         | Fact::Need(_)
         | Fact::Data(_)
-        | Fact::Standalone(_) => FactKind::Other,
+        | Fact::Standalone(_) => FactKind::Detail,
         Fact::RaftRole { role: RaftRole::Leader, .. } => FactKind::Elected,
         Fact::RaftRole { role: RaftRole::Candidate, .. } => FactKind::AsksForVotes,
         Fact::RaftRole { role: RaftRole::Follower, leader: Some(_), .. } => FactKind::StepsDown,

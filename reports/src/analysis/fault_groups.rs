@@ -2,8 +2,8 @@
 //! name. Traces, JSON and CSV list each fault by itself.
 
 use sim_core::Recording;
-use sim_core::model::{AppliedFault, Fault, FactId, HostId, Place, SwarmPort};
-use sim_core::kernel::{SortIndirect, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimTime, SortIndirect, SortedMap, SortedSet};
+use sim_core::model::{AppliedFault, FactId, Fault, HostId, Place, SwarmPort};
 
 /// Faults at one instant that differ only in their targets.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! Services whose replicas all end on one node, or crowd on the nodes with a volume plugin, although their constraints allow
 //! others.
-use sim_core::model::obstacle::PlacementFilter;
 use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::model::obstacle::PlacementFilter;
 use sim_core::model::{Availability, NodeId, NodeState, ServiceId, ServiceMode, TaskState};
 
 use crate::Run;

@@ -13,7 +13,7 @@ mod reasons;
 use std::cmp::Reverse;
 use std::ops::Range;
 
-use sim_core::kernel::{SortIndirect, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::metrics::obstacles::ObstacleTime;
 use sim_core::model::{FactId, TrafficId};
 

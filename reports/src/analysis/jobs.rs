@@ -1,6 +1,6 @@
 //! How long jobs took, and how long their tasks waited to start.
 use sim_core::Recording;
-use sim_core::kernel::{SortIndirect, SimDuration};
+use sim_core::kernel::{SimDuration, SortIndirect};
 use sim_core::metrics::time_series::{JobRun, TimeSeries};
 
 /// All executions of jobs.

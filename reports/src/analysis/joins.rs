@@ -1,6 +1,6 @@
 //! Why a node could not join a swarm in time.
-use sim_core::model::{AppliedFault, Fault, Fact, FactRecord, Place, Subject, SwarmPort};
 use sim_core::model::details::ErrorReason;
+use sim_core::model::{AppliedFault, Fact, FactRecord, Fault, Place, Subject, SwarmPort};
 
 use crate::Run;
 

@@ -1,7 +1,7 @@
 //! Selects the traffic sources whose latency the charts and the page show over time.
 use sim_core::Recording;
-use sim_core::metrics::impact::is_from_users;
 use sim_core::kernel::SimDuration;
+use sim_core::metrics::impact::is_from_users;
 use sim_core::model::setup::Traffic;
 use sim_core::model::{ObjectId, TrafficId};
 

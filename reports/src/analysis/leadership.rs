@@ -2,10 +2,10 @@
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::model::obstacle::ObstacleKind;
-use sim_core::metrics::conditions::Conditions;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::Label;
+use sim_core::metrics::conditions::Conditions;
+use sim_core::model::obstacle::ObstacleKind;
 
 /// The metric that says how long a fault has left the swarm without a leader.
 pub(crate) const TIME_TO_LEAD: &str = "time_to_lead_ns";

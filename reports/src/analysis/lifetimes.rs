@@ -1,9 +1,9 @@
 //! When the container of each task has started and ended, and what has ended it.
 use sim_core::Recording;
-use sim_core::record::restart_loops::{Replica, replica};
 use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::model::{ContainerEvent, Fact, FactId, FactRecord, HostId, ServiceSpec, TaskId, TaskState};
 use sim_core::record::Existence;
+use sim_core::record::restart_loops::{Replica, replica};
 
 /// The facts about the container of a task. A task that a run begins with has no creation, and may have no start.
 #[derive(Clone, Copy, Default)]

@@ -41,5 +41,3 @@ pub enum LoadUnit {
     /// Nothing says what it is, so it is one second.
     Assumed,
 }
-
-

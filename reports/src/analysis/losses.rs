@@ -10,9 +10,12 @@ mod remedy;
 
 use std::sync::{Arc, OnceLock};
 
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::model::setup::{Load, Traffic};
-use sim_core::model::{Fact, FactId, FactRecord, Failure, FailureDetail, HostId, NetworkId, ObjectId, ProxyFailure, ProxyProblem, RequestsFailed, ServiceId, TaskId, TrafficId};
+use sim_core::model::{
+    Fact, FactId, FactRecord, Failure, FailureDetail, HostId, NetworkId, ObjectId, ProxyFailure,
+    ProxyProblem, RequestsFailed, ServiceId, TaskId, TrafficId,
+};
 
 pub use self::counts::LossCounts;
 pub(crate) use self::counts::{Drawback, Saving};

@@ -1,7 +1,9 @@
 //! Whether the managers can have a leader at the end of a run: how many are up, how many are needed, and what keeps the others away.
-use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{Fault, Fact, FactId, FactRecord, HostId, ManagerEvent, NodeRole, NodeState, Subject, SwarmPort};
 use sim_core::kernel::{Ppm, SortedMap, SortedSet};
+use sim_core::metrics::conditions::Conditions;
+use sim_core::model::{
+    Fact, FactId, FactRecord, Fault, HostId, ManagerEvent, NodeRole, NodeState, Subject, SwarmPort,
+};
 use sim_core::{RaftMember, Recording};
 
 use crate::Run;
@@ -133,7 +135,7 @@ pub(crate) fn has_moved(host: HostId, run: &Run<'_>) -> bool {
     let mut current_address = run.view.setup().hosts.get(host).map(|host| host.address);
     let mut joined_with = current_address;
     for record in &run.recording.facts {
-        if let Some(&Fault::Readdress { host: moved, address }) = run.recording.record.fact.fault()
+        if let Some(&Fault::Readdress { host: moved, address }) = record.fact.fault()
             && moved == host
         {
             current_address = Some(address);
@@ -157,9 +159,9 @@ pub(crate) fn concerns_managers(record: &FactRecord, recording: &Recording) -> b
         recording.census.nodes().any(|(_, node)| node.host == *host && node.role == NodeRole::Manager)
     };
     matches!(record.fact, Fact::Leadership { .. } | Fact::RaftMember { .. } | Fact::Manager { .. })
-        || recording.record.fact.fault().is_some_and(|fault| fault.link().is_some())
+        || record.fact.fault().is_some_and(|fault| fault.link().is_some())
         || matches!(&record.fact, Fact::WithoutEffect(reason) if reason.host().iter().any(is_manager))
-        || recording.record.fact.fault().is_some_and(|fault| fault.hosts().iter().any(is_manager))
+        || record.fact.fault().is_some_and(|fault| fault.hosts().iter().any(is_manager))
 }
 
 /// The fault that keeps the engine of a host from working, before a fact or at the end of the run.
@@ -179,13 +181,12 @@ fn cause_of_manager_end(host: HostId, recording: &Recording) -> Option<FactId> {
     let origin = origin(recording, last.id)?;
     let has_ended = matches!(last.fact, Fact::Manager { event: ManagerEvent::Ended, .. });
     let is_command = matches!(origin.fact, Fact::Command { .. });
-    let is_full_disk = matches!(recording.origin.fact.fault(), Some(Fault::DiskFull { .. }));
+    let is_full_disk = matches!(origin.fact.fault(), Some(Fault::DiskFull { .. }));
     (has_ended && (is_command || is_full_disk)).then_some(origin.id)
 }
 
 fn last_disk_loss(host: HostId, recording: &Recording) -> Option<FactId> {
-    let loses_disk =
-        |kind: &Fault| matches!(kind, Fault::LoseDisk { hosts } if hosts.contains(&host));
+    let loses_disk = |kind: &Fault| matches!(kind, Fault::LoseDisk { hosts } if hosts.contains(&host));
     recording.census.faults().all().iter().rfind(|fault| loses_disk(&fault.kind)).map(|fault| fault.id)
 }
 

@@ -1,6 +1,6 @@
 //! The mounts through which a service keeps data. Advice must not endanger them.
-use sim_core::model::{unix_path, ServiceSpec};
 use sim_core::model::spec::{Mount, MountKind};
+use sim_core::model::{ServiceSpec, unix_path};
 
 /// Folders of a container for sockets, caches and temporary files.
 const SCRATCH_FOLDERS: [&str; 5] = ["/run", "/var/run", "/tmp", "/var/tmp", "/var/cache"];

@@ -1,8 +1,8 @@
 //! Faults and repairs that changed nothing, and so are no reason for anything.
 
 use sim_core::Recording;
-use sim_core::model::{Fact, FactId, FactRecord, HostId, Subject, InfrastructureEvent};
 use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::model::{Fact, FactId, FactRecord, HostId, InfrastructureEvent, Subject};
 
 /// For each fault, the hosts that it left as they were.
 pub(crate) struct Unaffected<'a> {

@@ -1,6 +1,6 @@
 //! The obstacles that the record has for a service at the end of the run.
 use sim_core::Recording;
-use sim_core::kernel::{SortIndirect, SimDuration};
+use sim_core::kernel::{SimDuration, SortIndirect};
 use sim_core::metrics::obstacles::{Gap, GapEnd, TaskFailure, UpdateOutcome};
 use sim_core::model::obstacle::Obstacle;
 use sim_core::model::{ServiceId, TaskId};

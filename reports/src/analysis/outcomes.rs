@@ -1,7 +1,7 @@
 //! What has become of the work of the services that do not serve.
-use sim_core::record::restart_loops::{Replica, replica};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap};
 use sim_core::model::{Fact, RestartCondition, ServiceMode, TaskId, TaskState};
+use sim_core::record::restart_loops::{Replica, replica};
 
 use crate::Run;
 use crate::analysis::lifetimes::Lifetimes;

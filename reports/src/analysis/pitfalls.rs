@@ -1,9 +1,11 @@
 //! Commands and settings that have done something other than they seem to, although nothing has failed.
 use sim_core::Recording;
-use sim_core::model::{Fault, Availability, Fact, FactId, NodeId, NodeState, ServiceMode, ServiceSpec, TaskState};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::command::{DockerCommand, ServiceCommand, StackCommand};
 use sim_core::model::image::ImageReference;
+use sim_core::model::{
+    Availability, Fact, FactId, Fault, NodeId, NodeState, ServiceMode, ServiceSpec, TaskState,
+};
 
 use crate::Run;
 use crate::analysis::anomalies::has_data;

@@ -1,10 +1,8 @@
 //! The profile of a service: what kind of program it is, each part with its evidence. `scenarios-core` derives it.
-pub use sim_core::model::setup::statements::{Data, Role, Schedule, Statement, Statements};
 use sim_core::kernel::SortedMap;
+pub use sim_core::model::setup::statements::{Data, Role, Schedule, Statement, Statements};
 use sim_core::model::spec::Mount;
 use sim_core::model::{ServiceSpec, Setup};
-
-
 
 /// What kind of program a service is.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,7 +42,6 @@ pub enum Answer {
     /// It is stated, or the settings show it.
     Yes,
 }
-
 
 /// The evidence for a part of a profile. Names of services are full names.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -131,10 +128,6 @@ pub enum Danger {
     Repetition,
 }
 
-
-
-
-
 impl<T> Trait<T> {
     /// A conclusion with its evidence.
     pub fn new(value: T, clue: Clue) -> Self {
@@ -149,7 +142,6 @@ impl Trait<Answer> {
         Trait::new(if holds { Answer::Yes } else { Answer::No }, Clue::Stated)
     }
 }
-
 
 impl Profile {
     /// True if its name, image or command says that it is a migration.

@@ -2,8 +2,8 @@
 use std::sync::Arc;
 
 use sim_core::cluster::view::has_proxy_notice;
-use sim_core::proxy::traefik::labels::TraefikLabels;
 use sim_core::model::{ProxyProblem, ServiceId};
+use sim_core::proxy::traefik::labels::TraefikLabels;
 
 use crate::Run;
 

@@ -1,7 +1,7 @@
 //! What the search for repairs has found out about a setback.
-use sim_core::model::obstacle::ObstacleKind;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::FactId;
+use sim_core::model::obstacle::ObstacleKind;
 
 use crate::analysis::anomalies::Anomaly;
 use crate::analysis::setbacks::{Setback, SetbackKind};

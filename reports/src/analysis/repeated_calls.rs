@@ -1,7 +1,7 @@
 //! Finds the failed calls between programs that a report need not tell, because it tells the users' requests that failed with them.
 
-use sim_core::metrics::impact::is_from_users;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
+use sim_core::metrics::impact::is_from_users;
 use sim_core::model::{Fact, FactId, Failure, ObjectId, RequestsFailed, TaskId, TrafficId};
 
 use crate::Run;

@@ -6,12 +6,15 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 use sim_core::Recording;
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::model::request_reason::LocatedReason;
-use sim_core::traffic::reasons::{RequestGroup, SPAN_GAP, SentSpan};
-use sim_core::record::measures::request_reasons;
-use sim_core::model::{Fact, FactId, HostId, NetworkId, ObjectId, ProxyFact, ProxyProblem, RequestsFailed, ServiceId, ServiceSpec, TaskId, TrafficId};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
 pub(crate) use sim_core::model::request_reason::{Dropped, Ending, RequestReason, RequestReasonKind};
+use sim_core::model::{
+    Fact, FactId, HostId, NetworkId, ObjectId, ProxyFact, ProxyProblem, RequestsFailed, ServiceId,
+    ServiceSpec, TaskId, TrafficId,
+};
+use sim_core::record::measures::request_reasons;
+use sim_core::traffic::reasons::{RequestGroup, SPAN_GAP, SentSpan};
 
 use crate::Run;
 use crate::analysis::anomalies::names::has_name;

@@ -1,6 +1,6 @@
 //! Utilization and fragmentation at the end of a run: how much is reserved, and how large a task could still be placed.
-use sim_core::metrics::time_series::NodeSample;
 use sim_core::kernel::Ratio;
+use sim_core::metrics::time_series::NodeSample;
 use sim_core::model::{Task, TaskState};
 
 use crate::Run;

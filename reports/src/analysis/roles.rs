@@ -3,9 +3,9 @@
 //! Only a service without users can be meant to end. In doubt a service serves, so that its missing tasks count as harm.
 use std::ops::Range;
 
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::obstacles::{Gap, GapEnd, TaskFailure, Trigger};
 use sim_core::model::obstacle::{Obstacle, ObstacleKind};
-use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::Exit;
 use sim_core::model::spec::{ContainerSpec, HealthConfig};
 use sim_core::model::{HostId, RestartCondition, ServiceSpec, Setup};
@@ -53,12 +53,12 @@ impl Roles {
                 // The run has kept no facts.
                 specs.extend(view.store().and_then(|store| store.service(id)).map(|stored| &*stored.spec));
             }
-            let role = crate::analysis::roles::role_of(&specs, requested.contains(&service.name), view.setup()).value;
+            let role = role_of(&specs, requested.contains(&service.name), view.setup()).value;
             if role == Role::Serves {
                 continue;
             }
             let work = workers.entry(service.name.clone()).or_insert(Work { role, holdups: Vec::new() });
-            for gap in recording.obstacles().gaps(id).filter(|gap| role.is_held_up_by(gap)) {
+            for gap in recording.obstacles().gaps(id).filter(|gap| is_held_up_by(role, gap)) {
                 match work.holdups.last_mut().filter(|last| gap.period.start <= last.end) {
                     Some(last) => last.end = last.end.max(gap.period.end),
                     None => work.holdups.push(gap.period.clone()),
@@ -109,17 +109,17 @@ pub fn role_of(specs: &[&ServiceSpec], gets_requests: bool, setup: &Setup) -> Tr
 
 /// True if a task has ended as its service intends.
 #[must_use]
-pub fn intends(self, failure: &TaskFailure) -> bool {
-    self != Role::Serves && failure.obstacle == Obstacle::Exits { code: 0 }
+pub fn intends(role: Role, failure: &TaskFailure) -> bool {
+    role != Role::Serves && failure.obstacle == Obstacle::Exits { code: 0 }
 }
 
 /// True if a replica has been missing for longer than the role explains.
-pub(crate) fn is_held_up_by(self, gap: &Gap) -> bool {
+pub(crate) fn is_held_up_by(role: Role, gap: &Gap) -> bool {
     let last = gap.last_obstacle().kind;
-    let is_blocked = gap.end == GapEnd::Open && self.is_hindered_by(last) && !last.is_routine();
-    let waits = gap.intervals.iter().filter(|wait| self.is_hindered_by(wait.obstacle.kind()));
+    let is_blocked = gap.end == GapEnd::Open && is_hindered_by(role, last) && !last.is_routine();
+    let waits = gap.intervals.iter().filter(|wait| is_hindered_by(role, wait.obstacle.kind()));
     let hindered = waits.fold(SimDuration::ZERO, |sum, wait| sum + wait.time);
-    match self {
+    match role {
         Role::Serves => true,
         Role::RunsOnce => is_blocked || hindered > SLACK,
         Role::Periodic(schedule) => {
@@ -132,16 +132,15 @@ pub(crate) fn is_held_up_by(self, gap: &Gap) -> bool {
                 && gap.period.end.since(gap.period.start) > schedule.delay + SLACK;
             // What stands in the way during a pause may be gone when the next run is due.
             is_late
-                || is_blocked
-                    && (gap.trigger == Trigger::FirstStart || last == ObstacleKind::RestartsGivenUp)
+                || is_blocked && (gap.trigger == Trigger::FirstStart || last == ObstacleKind::RestartsGivenUp)
         }
     }
 }
 
 /// False for what follows from the end of a program that is meant to end.
-pub(crate) fn is_hindered_by(self, kind: ObstacleKind) -> bool {
+pub(crate) fn is_hindered_by(role: Role, kind: ObstacleKind) -> bool {
     use ObstacleKind::{Exits, RestartDelay, RestartsGivenUp};
-    match self {
+    match role {
         Role::Serves => true,
         Role::RunsOnce => !matches!(kind, Exits | RestartDelay | RestartsGivenUp),
         Role::Periodic(_) => !matches!(kind, Exits | RestartDelay),

@@ -5,9 +5,9 @@ use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::{CommandId, Explanation, Setup};
 use sim_core::{Recording, Simulation, View, Violation};
 
+use crate::analysis::load_files::LoadSummary;
 use crate::analysis::raft::RaftHistory;
 use crate::analysis::verdict_notes::VerdictNotes;
-use crate::analysis::load_files::LoadSummary;
 
 pub(crate) const DAY: SimDuration = SimDuration::from_secs(86_400);
 

@@ -3,12 +3,12 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::traffic::LatencyHistogram;
 use sim_core::kernel::{Ratio, SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::history::{ReplicaCounts, ServiceHistory};
 use sim_core::metrics::impact::ServiceImpact;
 use sim_core::metrics::{Label, keys};
 use sim_core::model::{ObjectId, ServiceId};
+use sim_core::traffic::LatencyHistogram;
 
 use crate::Run;
 use crate::analysis::incidents::Incident;

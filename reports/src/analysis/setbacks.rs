@@ -5,17 +5,20 @@ mod exceptions;
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::metrics::obstacles::{Breakdown, Gap, GapEnd, Interval, ObstacleTime, Recovery, TaskFailure, Trigger, UpdateOutcome, UpdateReaction, UpdateRecord};
-use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter};
-use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{Fact, Fault, FactId, HostId, NodeState, ServiceId, TaskId, InfrastructureEvent};
 use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::metrics::conditions::Conditions;
+use sim_core::metrics::obstacles::{
+    Breakdown, Gap, GapEnd, Interval, ObstacleTime, Recovery, TaskFailure, Trigger, UpdateOutcome,
+    UpdateReaction, UpdateRecord,
+};
+use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter};
+use sim_core::model::{Fact, FactId, Fault, HostId, InfrastructureEvent, NodeState, ServiceId, TaskId};
 
 pub use self::exceptions::has_exited_cleanly;
 use crate::analysis::absences::{AbsenceReason, HostAbsence, absences, listed_managers};
 use crate::analysis::anomalies::work::final_refusal;
 use crate::analysis::deadlocks::{is_held_by_checks, lasting_cycle};
-use crate::analysis::roles::{Role, Roles};
+use crate::analysis::roles::{Role, Roles, intends, is_held_up_by, is_hindered_by};
 
 /// A start or an update that has waited this long for one step at the end of a run is worth an incident, even if that step may end.
 const LONG_WAIT: SimDuration = SimDuration::from_secs(60);
@@ -243,17 +246,17 @@ impl Setback {
         // The exit of a program that runs once and is not started again is an anomaly.
         let is_final = role == Role::RunsOnce && gaps.iter().any(|gap| final_refusal(gap).is_some());
         let is_told = |failure: &TaskFailure| is_final && failure.obstacle.kind() == ObstacleKind::Exits;
-        let failure = recovery.failure.filter(|failure| !role.intends(failure) && !is_told(failure));
-        let holdups: Vec<&Gap> = gaps.into_iter().filter(|gap| role.is_held_up_by(gap)).collect();
+        let failure = recovery.failure.filter(|failure| !intends(role, failure) && !is_told(failure));
+        let holdups: Vec<&Gap> = gaps.into_iter().filter(|gap| is_held_up_by(role, gap)).collect();
         let mut setback = Setback { failure, ..Setback::of_recovery(recovery, recording) };
         if failure.is_some() {
             return Some(setback);
         }
         let worst = holdups.iter().max_by_key(|gap| (gap.end, gap.period.end.since(gap.period.start)))?;
         let parts = Breakdown::of(&worst.intervals).parts.into_iter();
-        let longest = parts.filter(|part| role.is_hindered_by(part.kind)).max_by_key(|part| part.time);
+        let longest = parts.filter(|part| is_hindered_by(role, part.kind)).max_by_key(|part| part.time);
         let last = Some(worst.last_obstacle())
-            .filter(|last| worst.end == GapEnd::Open && role.is_hindered_by(last.kind));
+            .filter(|last| worst.end == GapEnd::Open && is_hindered_by(role, last.kind));
         setback.obstacle = last.or(longest);
         setback.period = holdups[0].period.start..holdups.iter().map(|gap| gap.period.end).max()?;
         (setback.is_lasting, setback.is_incident) = (last.is_some(), last.is_some());
@@ -407,7 +410,10 @@ pub fn token_expiry(obstacle: Obstacle, failed: Option<TaskId>, recording: &Reco
         return None;
     }
     recording.details().find_map(|record| {
-        let Fact::Infrastructure(InfrastructureEvent::TokenExpired { task, expired, .. }) = record.fact else { return None };
+        let Fact::Infrastructure(InfrastructureEvent::TokenExpired { task, expired, .. }) = record.fact
+        else {
+            return None;
+        };
         (Some(task) == failed).then_some(expired)
     })
 }

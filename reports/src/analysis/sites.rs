@@ -3,16 +3,11 @@ pub mod availability;
 pub mod fixes;
 
 use sim_core::View;
-pub use sim_core::model::setup::sites::{Need, Site, SiteList};
 use sim_core::kernel::SortedSet;
+pub use sim_core::model::setup::sites::{Need, Site, SiteList};
 use sim_core::model::{DataCertainty, DataCopy, Setup};
 
 use crate::analysis::mounts::MountUse;
-
-
-
-
-
 
 /// True if the loss of a copy of a service's data matters. Beside a volume, a mounted folder more likely has settings or logs.
 #[must_use]

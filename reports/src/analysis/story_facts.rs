@@ -1,7 +1,10 @@
 //! Which facts the story leaves out, which ones it joins however far apart they are, and what it tells that no fact records.
 use sim_core::Recording;
-use sim_core::model::{Fact, FactRecord, FactId, Failure, FailureDetail, NeedFact, NeedReaction, ObjectId, Subject, TaskId, TaskState, TrafficId};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
+use sim_core::model::{
+    Fact, FactId, FactRecord, Failure, FailureDetail, NeedFact, NeedReaction, ObjectId, Subject, TaskId,
+    TaskState, TrafficId,
+};
 
 use crate::analysis::crash_loops::CrashLoops;
 

@@ -23,7 +23,8 @@ pub(crate) fn facts_about<'a>(subject: Subject, causes: &Causes<'a>) -> Vec<&'a 
     // Facts of a separate swarm do not concern objects of the swarm that is shown.
     let elsewhere = recording.recorded_after_log_fork();
     let is_shown = recording.census.is_present(subject);
-    let facts = recording.facts.iter().filter(|record| !(record.fact.is_detail() || is_shown && elsewhere(record)));
+    let facts =
+        recording.facts.iter().filter(|record| !(record.fact.is_detail() || is_shown && elsewhere(record)));
     facts.filter(concerns).collect()
 }
 

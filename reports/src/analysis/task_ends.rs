@@ -1,9 +1,9 @@
 //! The facts with which tasks have ended by themselves.
 use sim_core::Recording;
-use sim_core::model::{Fault, Fact, FactRecord, ServiceId, TaskId, TaskState};
-use sim_core::record::restart_loops::RestartLoop;
 use sim_core::kernel::SimDuration;
 use sim_core::model::task::NonZeroExit;
+use sim_core::model::{Fact, FactRecord, Fault, ServiceId, TaskId, TaskState};
+use sim_core::record::restart_loops::RestartLoop;
 
 /// The facts with which tasks of a service failed or were rejected.
 pub(crate) fn task_failures(service: ServiceId, recording: &Recording) -> impl Iterator<Item = &FactRecord> {
@@ -39,7 +39,7 @@ pub(crate) fn has_ended_recently(task: TaskId, recording: &Recording, within: Si
         matches!(
             record.fact,
             Fact::ServiceUpdated { .. } | Fact::ServiceCreated { .. } | Fact::ServiceRemoved { .. }
-        ) || recording.record.fact.fault().is_some_and(Fault::is_repair)
+        ) || record.fact.fault().is_some_and(Fault::is_repair)
     };
     kind_of_end(&end.fact).is_some()
         && recording.ended.since(end.time) <= within

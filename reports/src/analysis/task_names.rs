@@ -1,9 +1,9 @@
 //! Tells apart the tasks that have the same name: those of a slot, and those of a service that was created again.
 use sim_core::Recording;
-use sim_core::record::restart_loops::{Replica, replica};
 use sim_core::kernel::SortedMap;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, ServiceId, TaskId};
+use sim_core::record::restart_loops::{Replica, replica};
 
 /// For each service, the first one that had its name. A service that is created again has the same task names.
 pub(crate) fn first_of_name(objects: &ObjectIndex) -> SortedMap<ServiceId, ServiceId> {

@@ -32,7 +32,6 @@ impl VerdictNotes {
         &NONE
     }
 
-
     /// Why a controller could not be tested, if one could not.
     #[must_use]
     pub fn controller_defect(&self) -> Option<&ControllerDefect> {

@@ -1,6 +1,6 @@
 //! The requests of controllers as lines of text, and as JSON.
 use serde_json::{Value, json};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect};
 
 use crate::analysis::controllers::{
     ConnectionFailure, ControllerLog, LoggedRequest, RequestResult, Tick, TickEnd,

@@ -2,10 +2,10 @@
 
 use std::sync::Arc;
 
+use crate::analysis::load_files::LoadSummary;
 use crate::formats::document::report::Part;
 use crate::wording::locale::Locale;
 use crate::wording::text::on_one_line;
-use crate::analysis::load_files::LoadSummary;
 
 /// What was read from each load file.
 pub(crate) fn load_file_parts(loads: &[Arc<LoadSummary>], locale: Locale) -> Vec<Part> {

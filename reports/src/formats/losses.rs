@@ -35,7 +35,7 @@ pub(crate) fn losses_json(losses: &Losses<'_>, remedies: &[Remedy], locale: Loca
         if let Some(evidence) = losses.cause(key.reason).evidence_json() {
             object["experiment"] = evidence;
         }
-        if let Some(at_proxy) = objects.proxy_failure(loss.last) {
+        if let Some(at_proxy) = losses.run.recording.proxy_failure(loss.last) {
             object["proxy"] = proxy_json(at_proxy, objects);
         }
         object

@@ -30,16 +30,20 @@ use std::ops::Range;
 
 use rustc_hash::FxHashMap;
 use serde_json::{Value, json};
-use sim_core::model::{Fault, BackendEvent, Fact, FactRecord, FailureCause, HostId, ObjectId, ServiceId, TaskId};
 use sim_core::kernel::SortedMap;
 use sim_core::model::setup::Load;
+use sim_core::model::{
+    BackendEvent, Fact, FactRecord, FailureCause, Fault, HostId, ObjectId, ServiceId, TaskId,
+};
 
 use self::facts::FactTable;
 use self::json::object;
+pub use self::json::{Json, Table};
 use self::latency::SourceLatency;
 use self::omitted::{omitted_loops, shown_tasks, with_omitted};
 use self::replay::Replay;
 use self::tasks::phase_words;
+pub use self::view::PageView;
 use crate::analysis::answer::RunAnswer;
 use crate::analysis::run::is_long_run;
 use crate::formats::json::expectation;
@@ -50,8 +54,6 @@ use crate::wording::locale::Locale;
 use crate::wording::time::micros;
 use crate::wording::words::typed;
 use crate::{Remedy, Run, say};
-pub use self::json::{Json, Table};
-pub use self::view::PageView;
 
 /// More changes of load balancers than this are left out: in such a cluster every node learns of every task.
 const BACKENDS_MAX: usize = 100_000;
@@ -177,10 +179,8 @@ fn commands(run: &Run<'_>) -> Json {
 
 /// The hosts whose load balancers lose all that they knew at a fact.
 fn emptied_balancers<'a>(record: &'a FactRecord, run: &Run<'a>) -> &'a [HostId] {
-    match run.recording.record.fact.fault() {
-        Some(Fault::Crash { hosts } | Fault::LoseDisk { hosts } | Fault::Kill { hosts, .. }) => {
-            hosts
-        }
+    match record.fact.fault() {
+        Some(Fault::Crash { hosts } | Fault::LoseDisk { hosts } | Fault::Kill { hosts, .. }) => hosts,
         _ => &[],
     }
 }

@@ -42,7 +42,7 @@ pub fn perfetto_json(recording: &Recording) -> String {
                 let took = answers.get(command).copied().unwrap_or(0);
                 trace.instant(record, &typed(line), took);
             }
-            _ if let Some(fault) = recording.record.fact.fault() => {
+            _ if let Some(fault) = record.fact.fault() => {
                 trace.instant(record, &recording.census.names().fault(fault), 0)
             }
             Fact::Leadership { host, active: true } => {

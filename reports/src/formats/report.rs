@@ -28,7 +28,7 @@ use crate::wording::harms::append_harms;
 use crate::wording::locale::Locale;
 use crate::wording::losses::{append_delays, losses_text};
 use crate::wording::pace::fast_forward_sentences;
-use crate::wording::sites::SITES_MAX;
+use crate::wording::sites::{SITES_MAX, site_sentences};
 use crate::wording::story::story_of_report;
 use crate::wording::text::{ReportStyle, Text, Tone, on_one_line};
 use crate::{ExpectationResult, ExpectationStatus, Run, say};
@@ -167,8 +167,7 @@ pub fn report_for_page(answer: &RunAnswer<'_>, caveat: Text, locale: Locale) -> 
 fn closing_sections(words: &AnswerWords<'_>, caveat: Text, style: ReportStyle) -> Vec<Section> {
     let (run, locale) = (words.answer.run, style.locale);
     let mut sections = Vec::new();
-    let controllers =
-        controllers_text(&run.notes.controllers, style.limit(CONTROLLER_LINES), locale);
+    let controllers = controllers_text(&run.notes.controllers, style.limit(CONTROLLER_LINES), locale);
     if !controllers.is_empty() {
         sections.push(Section::new(Topic::Incidents, vec![Part::Gap, Part::Prose(controllers)]));
     }
@@ -184,11 +183,7 @@ fn closing_sections(words: &AnswerWords<'_>, caveat: Text, style: ReportStyle) -
     if !is_long_run(run.view.setup()) {
         sections.extend(summary_sections(words, style));
     }
-    sections.extend(untested_topic(
-        &run.notes.untested,
-        style.limit(UNTESTED_MAX),
-        locale,
-    ));
+    sections.extend(untested_topic(&run.notes.untested, style.limit(UNTESTED_MAX), locale));
     sections.extend(ending);
     sections
 }
@@ -219,7 +214,7 @@ fn inputs(run: &Run<'_>, locale: Locale) -> Section {
 fn site_model(run: &Run<'_>, style: ReportStyle) -> Section {
     let list = SiteList::of(run.view.setup()).filter(|list| !list.sites.is_empty());
     let sentences =
-        list.map(|list| list.sentences("", style.limit(SITES_MAX), style.locale)).unwrap_or_default();
+        list.map(|list| site_sentences(list, "", style.limit(SITES_MAX), style.locale)).unwrap_or_default();
     Section::new(Topic::Assumptions, sentences.into_iter().map(Part::faint).collect())
 }
 

@@ -5,8 +5,8 @@
 use serde_json::{Map, Value, json};
 use sim_core::kernel::trace::Record;
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{FactRecord, FactValue, Subject, Fact, FactId};
 use sim_core::model::fact::encoding::Announcement;
+use sim_core::model::{Fact, FactId, FactRecord, FactValue, Subject};
 use sim_core::record::quotations::as_displayed;
 
 use crate::ScenarioInfo;
@@ -27,7 +27,8 @@ pub fn trace_line(record: &FactRecord, objects: &ObjectIndex) -> String {
     let first = trace_object(&as_displayed(record), objects);
     let Some(Announcement { kind, .. }) = announcement(record, objects) else { return first.to_string() };
 
-    let next = Record { id: FactId(record.id.0 + 1), time: record.time, cause: record.id, commit: None, fact: () };
+    let next =
+        Record { id: FactId(record.id.0 + 1), time: record.time, cause: record.id, commit: None, fact: () };
     let mut second = shared_keys(&next, Subject::Run, "infrastructure", objects);
     second.insert("event".to_owned(), "fault".into());
     second.insert("fault".to_owned(), kind.into());

@@ -141,6 +141,8 @@ impl RecordingBuilder {
             measurements,
             tallies: Vec::new(),
             ended,
+            setup: std::sync::Arc::default(),
+            details: Vec::new(),
         }
     }
 }

@@ -1,8 +1,8 @@
 //! Why hosts take no part in their swarm, in words.
 use sim_core::Recording;
-use sim_core::node::StartFailure;
 use sim_core::kernel::SortedMap;
 use sim_core::model::Fact;
+use sim_core::node::StartFailure;
 
 use crate::analysis::absences::{AbsenceReason, HostAbsence};
 use crate::say;

@@ -10,8 +10,8 @@ mod warnings;
 use std::cell::OnceCell;
 
 use sim_core::Recording;
-use sim_core::metrics::obstacles::{GapEnd, Recovery, Trigger};
 use sim_core::kernel::{SimTime, SortedSet};
+use sim_core::metrics::obstacles::{GapEnd, Recovery, Trigger};
 use sim_core::model::{FactId, ServiceMode};
 
 pub(crate) use self::costs::Emphasis;

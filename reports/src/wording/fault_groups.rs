@@ -2,9 +2,9 @@
 mod nouns;
 
 use sim_core::Recording;
-use sim_core::model::{AppliedFault, Fault, Place};
 use sim_core::kernel::SortedSet;
 use sim_core::metrics::Names;
+use sim_core::model::{AppliedFault, Fault, Place};
 
 pub use self::nouns::no_effect;
 use self::nouns::{Target, noun, packets_name, port_name};

@@ -1,7 +1,7 @@
 //! What was read from the load files of a scenario, in words.
-use sim_core::model::setup::rate_curve::RATE_UNIT;
-use sim_core::kernel::decimal::decimal;
 use sim_core::kernel::SimDuration;
+use sim_core::kernel::decimal::decimal;
+use sim_core::model::setup::rate_curve::RATE_UNIT;
 
 use crate::analysis::load_files::{LoadSummary, LoadUnit};
 use crate::say;

@@ -1,9 +1,11 @@
 //! The record of obstacles in words. Every command words it through this module.
 mod clauses;
 
-use sim_core::metrics::obstacles::{Breakdown, GapEnd, ObstacleTime, Recovery, Trigger, UpdateOutcome, UpdateReaction, UpdateRecord};
-use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::kernel::SimDuration;
+use sim_core::metrics::obstacles::{
+    Breakdown, GapEnd, ObstacleTime, Recovery, Trigger, UpdateOutcome, UpdateReaction, UpdateRecord,
+};
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::{Recording, Store};
 
 use crate::analysis::setbacks::{has_exited_cleanly, stuck_at};

@@ -1,9 +1,9 @@
 //! How much of a run fast-forward has skipped, and what has kept it from skipping more.
 use sim_core::View;
-use sim_core::model::hindrance::Hindrance;
 use sim_core::kernel::{Ratio, SimTime};
 use sim_core::metrics::impact::is_from_users;
 use sim_core::model::ObjectId;
+use sim_core::model::hindrance::Hindrance;
 
 use crate::wording::locale::Locale;
 use crate::wording::text::on_one_line;

@@ -2,7 +2,7 @@
 use sim_core::Recording;
 use sim_core::kernel::SortIndirect;
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::details::{DockerError, ErrorKind, ErrorReason, ObjectKind};
+use sim_core::model::details::{Action, DockerError, ErrorKind, ErrorReason, ObjectKind};
 use sim_core::model::{CommandId, Fact, FactId, FactRecord};
 
 use crate::say;

@@ -12,8 +12,8 @@ mod series;
 mod standalone;
 
 use sim_core::Recording;
-use sim_core::model::{Fact, FactRecord, DataEvent, OomScope, Subject, InfrastructureEvent};
-use sim_core::kernel::{SortIndirect, SimTime};
+use sim_core::kernel::{SimTime, SortIndirect};
+use sim_core::model::{DataEvent, Fact, FactRecord, InfrastructureEvent, OomScope, Subject};
 
 pub use self::data::data_sentence;
 pub(crate) use self::data::data_sentence_in;
@@ -95,7 +95,7 @@ pub(crate) fn warnings_beside_obstacles(
 ) -> Vec<(WarningTopic, Remark)> {
     let events = |wanted| {
         let mut events = events_of(wanted, recording);
-        events.retain(|record| !is_obstacle(record.fact));
+        events.retain(|record| !is_obstacle(&record.fact));
         events
     };
     let by_topic = [
@@ -119,8 +119,10 @@ pub(crate) fn warnings_beside_obstacles(
 
 /// True for an event that the clause of an obstacle tells in full.
 fn is_obstacle(event: &Fact) -> bool {
-    matches!(event, Fact::Infrastructure(InfrastructureEvent::TokenExpired { .. } | InfrastructureEvent::LogTorn { .. }))
-        || matches!(event, Fact::OutOfMemory(kill) if kill.scope == OomScope::Container && !kill.is_child)
+    matches!(
+        event,
+        Fact::Infrastructure(InfrastructureEvent::TokenExpired { .. } | InfrastructureEvent::LogTorn { .. })
+    ) || matches!(event, Fact::OutOfMemory(kill) if kill.scope == OomScope::Container && !kill.is_child)
 }
 
 /// True for an event that an incident tells if the data stays lost, damaged or locked.

@@ -12,7 +12,7 @@ mod narrator;
 mod reachability;
 
 use sim_core::Recording;
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect};
 use sim_core::model::FactId;
 
 use self::groups::{Abridgement, StoryGroups};

@@ -6,10 +6,13 @@ mod wrap;
 
 use std::fmt;
 
+use unicode_width::UnicodeWidthChar;
+
 pub(crate) use self::grid::{Grid, Row};
 use self::layout::Mark;
 pub use self::layout::{ReportStyle, Screen};
-pub use self::prose::{shortened, wrap};
+pub use self::prose::shortened;
+pub use self::wrap::wrap;
 
 /// The meaning of a part of a text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -41,53 +44,14 @@ pub fn on_one_line(text: &str) -> String {
 /// The number of columns that a character takes on a terminal.
 #[must_use]
 pub fn char_width(c: char) -> usize {
-    match c {
-        '\u{300}'..='\u{36f}'
-        | '\u{1160}'..='\u{11ff}'
-        | '\u{200b}'..='\u{200f}'
-        | '\u{2060}'
-        | '\u{fe00}'..='\u{fe0f}'
-        | '\u{feff}' => 0,
-        // Scripts of East Asia, their punctuation, and pictures.
-        '\u{1100}'..='\u{115f}'
-        | '\u{2e80}'..='\u{303e}'
-        | '\u{3041}'..='\u{a4cf}'
-        | '\u{a960}'..='\u{a97f}'
-        | '\u{ac00}'..='\u{d7a3}'
-        | '\u{f900}'..='\u{faff}'
-        | '\u{fe30}'..='\u{fe6f}'
-        | '\u{ff00}'..='\u{ff60}'
-        | '\u{ffe0}'..='\u{ffe6}'
-        | '\u{1f300}'..='\u{1f64f}'
-        | '\u{1f680}'..='\u{1f6ff}'
-        | '\u{1f900}'..='\u{1f9ff}'
-        | '\u{20000}'..='\u{3fffd}' => 2,
-        _ => 1,
-    }
+    // Control characters are shown as spaces.
+    c.width().unwrap_or(1)
 }
 
 /// The number of columns that a text takes on a terminal.
 #[must_use]
 pub fn width(text: &str) -> usize {
     if text.is_ascii() { text.len() } else { text.chars().map(char_width).sum() }
-}
-
-/// Breaks a text into lines of at most so many columns, of which characters of East Asia take two. The lines after the first
-/// one are indented.
-#[must_use]
-pub fn wrapped(text: &str, columns: usize, indent: usize) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split(' ') {
-        match lines.last_mut() {
-            Some(line) if width(line) + 1 + width(word) <= columns => {
-                line.push(' ');
-                line.push_str(word);
-            }
-            Some(_) => lines.push(" ".repeat(indent) + word),
-            None => lines.push(word.to_owned()),
-        }
-    }
-    lines
 }
 
 /// A text with a tone for each part. Without colours it prints as plain text.

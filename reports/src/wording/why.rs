@@ -37,7 +37,7 @@ use std::borrow::Cow;
 use std::ops::RangeInclusive;
 
 use sim_core::Recording;
-use sim_core::kernel::{SortIndirect, SimTime, SortedSet};
+use sim_core::kernel::{SimTime, SortIndirect, SortedSet};
 use sim_core::model::{BackendEvent, ExplainRequest, Fact, FactRecord, Subject, TaskState, TrafficId};
 
 use self::history::{Entry, history};

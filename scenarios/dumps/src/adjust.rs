@@ -3,15 +3,16 @@
 //! Each adjustment comes with a remark. Specs that docker would refuse are left to the errors of the scenario.
 use std::collections::BTreeMap;
 
-use sim_core::model::initial_state::is_hostname;
+use docker_api::Task;
 use sim_core::kernel::SortedSet;
 use sim_core::model::HEARTBEAT_EPSILON;
 use sim_core::model::constraint::Constraint;
+use sim_core::model::initial_state::is_hostname;
 
+use crate::Dump;
 use crate::history::is_away;
 use crate::ingress::Ingress;
 use crate::objects::node_names;
-use crate::{Dump, DumpedTask};
 
 /// The heartbeat period in place of one that is too short.
 const SHORT_HEARTBEAT_NANOS: i64 = 1_000_000_000;
@@ -108,7 +109,7 @@ fn with_replaced_hostname(constraint: &str, replacements: &BTreeMap<String, Stri
 fn complete_nodes(dump: &mut Dump, remarks: &mut Vec<String>) {
     for node in &mut dump.nodes {
         let hostname = &node.description.hostname;
-        if !matches!(node.spec.availability.as_str(), "" | "active" | "pause" | "drain") {
+        if !node.spec.availability.is_empty() && crate::objects::availability(node).is_none() {
             remarks.push(format!("the node {hostname} has an unknown availability: `active` is used"));
             "active".clone_into(&mut node.spec.availability);
         }
@@ -208,7 +209,7 @@ fn drop_replaced_networks(dump: &mut Dump, remarks: &mut Vec<String>) {
 
 /// Gives each task of a replicated service a slot, and takes it from each task of a global service.
 fn correct_slots(dump: &mut Dump, remarks: &mut Vec<String>) {
-    let mut by_service: BTreeMap<String, Vec<&mut DumpedTask>> = BTreeMap::new();
+    let mut by_service: BTreeMap<String, Vec<&mut Task>> = BTreeMap::new();
     for task in &mut dump.tasks {
         by_service.entry(task.service_id.clone()).or_default().push(task);
     }
@@ -233,8 +234,8 @@ fn correct_slots(dump: &mut Dump, remarks: &mut Vec<String>) {
 }
 
 /// A wanted task without a slot gets the lowest free one. Any other joins the history of the first slot.
-fn fill_missing_slots(tasks: Vec<&mut DumpedTask>) {
-    let is_wanted = |task: &DumpedTask| !matches!(task.desired_state.as_str(), "shutdown" | "remove");
+fn fill_missing_slots(tasks: Vec<&mut Task>) {
+    let is_wanted = |task: &Task| !matches!(task.desired_state.as_str(), "shutdown" | "remove");
     let taken: SortedSet<u32> = tasks.iter().filter(|task| is_wanted(task)).map(|task| task.slot).collect();
     let mut free = (1..).filter(|slot| !taken.contains(slot));
     for task in tasks.into_iter().filter(|task| task.slot == 0) {

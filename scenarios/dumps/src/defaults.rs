@@ -1,6 +1,6 @@
 //! The defaults that a manager fills in when it shows a service, and that its tasks lack.
+use docker_api as api;
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
-use stacks::api;
 
 /// What a task runs, without what a manager fills in when it shows a service.
 pub(crate) fn task_without_defaults(task: &api::TaskSpec) -> api::TaskSpec {

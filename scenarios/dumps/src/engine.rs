@@ -31,7 +31,7 @@ pub struct LocalEngine {
     pub managers: Vec<SocketAddr>,
     /// The nodes that it gossips with, itself included, by the ID of a network.
     pub peers: BTreeMap<String, Vec<IpAddr>>,
-    /// When each service was last written, by its ID. The released form of a service has no field for that.
+    /// When each service was last written, by its ID.
     pub updated: BTreeMap<String, SystemTime>,
     /// When the root certificate of the swarm expires.
     pub root_expiry: Option<SystemTime>,

@@ -1,17 +1,17 @@
 //! What the tasks of a dump say about each replica at the moment of the dump. Imports and diagnoses both go by this.
 use std::time::{Duration, SystemTime};
 
-use sim_core::record::restart_loops::{LOOP_LENGTH_MIN, RestartLoop};
+use docker_api as api;
 use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::task::NonZeroExit;
 use sim_core::model::{TaskState, UpdateState};
-use stacks::api;
+use sim_core::record::restart_loops::{LOOP_LENGTH_MIN, RestartLoop};
 
 use crate::Dump;
 use crate::defaults::task_without_defaults;
 use crate::errors::ErrorClass;
-use crate::objects::{DumpedNode, DumpedService, DumpedTask, time};
+use crate::objects::time;
 
 /// A task that has run for longer has worked, however it has ended.
 const LIFETIME_MAX: Duration = Duration::from_secs(60 * 60);
@@ -24,7 +24,7 @@ const START_TIME_MAX: Duration = Duration::from_secs(5 * 60);
 #[derive(Clone, Copy, Debug)]
 pub struct TaskRecord<'a> {
     /// The task as the dump has it.
-    pub task: &'a DumpedTask,
+    pub task: &'a api::Task,
     /// Its current state.
     pub state: TaskState,
     /// Its desired state.
@@ -295,7 +295,7 @@ fn recent_ends<'a>(tasks: &[TaskRecord<'a>]) -> Vec<TaskRecord<'a>> {
 #[derive(Clone, Debug)]
 pub struct ServiceHistory<'a> {
     /// The service as the dump has it.
-    pub service: &'a DumpedService,
+    pub service: &'a api::Service,
     /// The state of its last update.
     pub update: Option<UpdateState>,
     /// By slot or node. Those that are being removed are left out.
@@ -372,7 +372,7 @@ impl<'a> ServiceHistory<'a> {
 
 /// True for a node that the managers do not hear from.
 #[must_use]
-pub fn is_away(node: &DumpedNode) -> bool {
+pub fn is_away(node: &api::Node) -> bool {
     let manager = node.manager_status.clone().unwrap_or_default();
     !manager.leader
         && (node.status.state == "down"
@@ -384,7 +384,7 @@ pub fn is_away(node: &DumpedNode) -> bool {
 pub fn histories(dump: &Dump) -> Vec<ServiceHistory<'_>> {
     let nodes_up: SortedSet<&String> =
         dump.nodes.iter().filter(|node| !is_away(node)).map(|node| &node.id).collect();
-    let mut tasks: SortedMap<&String, Vec<&DumpedTask>> = SortedMap::new();
+    let mut tasks: SortedMap<&String, Vec<&api::Task>> = SortedMap::new();
     for task in dump.tasks.iter().filter(|task| task.desired_state != "remove") {
         tasks.entry(&task.service_id).or_default().push(task);
     }
@@ -400,8 +400,8 @@ pub fn histories(dump: &Dump) -> Vec<ServiceHistory<'_>> {
 /// The records of the tasks of a service, the newest first. `nodes_up` are the IDs of the nodes that the managers hear from.
 fn task_records<'a>(
     dump: &Dump,
-    service: &DumpedService,
-    tasks: &[&'a DumpedTask],
+    service: &api::Service,
+    tasks: &[&'a api::Task],
     nodes_up: &SortedSet<&String>,
 ) -> Vec<TaskRecord<'a>> {
     let between = |from: Option<SystemTime>, to: Option<SystemTime>| to?.duration_since(from?).ok();
@@ -443,7 +443,7 @@ fn task_records<'a>(
 /// Groups the tasks of a service by slot, or by node if they have no slots, and judges each replica.
 fn service_history<'a>(
     dump: &Dump,
-    service: &'a DumpedService,
+    service: &'a api::Service,
     records: Vec<TaskRecord<'a>>,
 ) -> ServiceHistory<'a> {
     let update = service

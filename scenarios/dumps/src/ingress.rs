@@ -1,21 +1,19 @@
 //! Finds out which ingress network the cluster of a dump has.
 //!
 //! A dump without one may be of a swarm that has removed it, or may only lack some networks.
+use docker_api::{Network, Service};
 use sim_core::model::setup::SwarmNetworking;
 use sim_core::proxy::INGRESS;
 
+use crate::Dump;
 use crate::objects::VXLAN_OPTION;
-use crate::{Dump, DumpedNetwork, DumpedService};
-
-/// The key in [`Dump::settings`] for the number of ingress networks. The released struct can get no field for it.
-pub(crate) const COUNT_KEY: &str = "ingress";
 
 /// The ingress network of a dumped cluster.
 pub(crate) enum Ingress<'a> {
     /// The network that a simulated swarm has by default. It is also assumed if the dump does not tell.
     Standard,
     /// A network with another name, subnet or options.
-    Custom(&'a DumpedNetwork),
+    Custom(&'a Network),
     /// The swarm needs one that the dump does not list, and an ordinary network has the usual name.
     Unlisted,
     /// The swarm has none.
@@ -38,21 +36,14 @@ impl<'a> Ingress<'a> {
         match (is_in_use, is_name_taken) {
             (true, true) => Ingress::Unlisted,
             (false, true) => Ingress::Absent,
-            (false, false) if dump.settings.get(COUNT_KEY) == Some(&0) => Ingress::Absent,
+            (false, false) if dump.has_all_networks => Ingress::Absent,
             (_, false) => Ingress::Standard,
         }
     }
 }
 
-/// Records that a dump lists all networks of its swarm, so that a missing ingress network does not exist.
-pub(crate) fn note_complete_network_list(dump: &mut Dump) {
-    if !dump.nodes.is_empty() && !dump.networks.iter().any(|network| network.ingress) {
-        dump.settings.insert(COUNT_KEY.to_owned(), 0);
-    }
-}
-
 /// True if a simulated swarm of this size has such an ingress network by default.
-fn is_standard(network: &DumpedNetwork, node_count: usize) -> bool {
+fn is_standard(network: &Network, node_count: usize) -> bool {
     let subnet = SwarmNetworking::DEFAULT.ingress_at_start(node_count).to_string();
     network.name == INGRESS
         && network.ipam.config.iter().all(|pool| pool.subnet == subnet)
@@ -60,7 +51,7 @@ fn is_standard(network: &DumpedNetwork, node_count: usize) -> bool {
 }
 
 /// True if a service publishes a port in the routing mesh, unless all its tasks still wait for their addresses.
-fn uses_mesh(dump: &Dump, service: &DumpedService) -> bool {
+fn uses_mesh(dump: &Dump, service: &Service) -> bool {
     let mut tasks = dump.tasks.iter().filter(|task| task.service_id == service.id).peekable();
     service.spec.endpoint_spec.ports.iter().any(|port| port.publish_mode != "host")
         && (tasks.peek().is_none() || tasks.any(|task| task.status.state != "new"))

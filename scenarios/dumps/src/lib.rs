@@ -8,6 +8,7 @@ pub mod engine;
 pub mod errors;
 pub mod history;
 mod ingress;
+mod kept;
 pub mod objects;
 pub mod obstacles;
 pub mod pasted;
@@ -21,31 +22,30 @@ use std::collections::BTreeMap;
 use std::fmt;
 use std::time::SystemTime;
 
-use stacks::api;
+use docker_api as api;
 
-pub use self::objects::{DumpedNetwork, DumpedNode, DumpedService, DumpedTask};
 pub use self::scenario::Imported;
 pub use self::secrets::remove::Values;
-
 
 /// What a dump says about a cluster.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Dump {
     /// Its nodes.
-    pub nodes: Vec<DumpedNode>,
+    pub nodes: Vec<api::Node>,
     /// Its services.
-    pub services: Vec<DumpedService>,
+    pub services: Vec<api::Service>,
     /// The tasks of its services, those that have ended included.
-    pub tasks: Vec<DumpedTask>,
+    pub tasks: Vec<api::Task>,
     /// Its networks.
-    pub networks: Vec<DumpedNetwork>,
+    pub networks: Vec<api::Network>,
     /// Its secrets, without content.
     pub secrets: Vec<api::SecretSpec>,
     /// Its configs; the content is empty if the dump does not have it.
     pub configs: Vec<api::ConfigSpec>,
     /// The heartbeat period in nanoseconds and the number of ended tasks that each slot keeps, if the dump has them.
-    /// `ingress` is 0 if the dump lists all networks of the swarm, and none is an ingress network.
     pub settings: BTreeMap<String, i64>,
+    /// True if it lists all networks of its swarm, so that an ingress network that it lacks does not exist.
+    pub has_all_networks: bool,
     /// When it was made, as far as its newest object tells.
     pub taken_at: Option<SystemTime>,
     /// What it contains that the simulation does not have.

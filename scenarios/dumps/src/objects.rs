@@ -1,83 +1,14 @@
-//! The objects of a dump: the parts of the Engine API's objects that a scenario needs.
+//! The times and names of the objects in a dump.
 use std::collections::BTreeMap;
 use std::time::{Duration, SystemTime};
 
-use docker_api::{
-    ManagerStatus, NodeDescription, NodeSpec, NodeStatus, Pairs, TaskStatus, UpdateStatus, Version,
-};
+use docker_api::Node;
 use sim_core::kernel::SortedSet;
+use sim_core::model::Availability;
 use stacks::Timestamp;
-use stacks::api::{Ipam, ServiceSpec, TaskSpec};
 
 /// The option in which a swarm shows the VXLAN IDs that it has given to a network.
 pub const VXLAN_OPTION: &str = "com.docker.network.driver.overlay.vxlanid_list";
-
-docker_api::released_forms! {
-    /// A node.
-    struct DumpedNode of Node {
-        id: String,
-        spec: NodeSpec,
-        description: NodeDescription,
-        status: NodeStatus,
-        manager_status: Option<ManagerStatus>,
-    }
-
-    /// A service. Its spec has the defaults of the manager filled in.
-    struct DumpedService of Service {
-        id: String,
-        version: Version,
-        spec: ServiceSpec,
-        previous_spec: Option<ServiceSpec>,
-        update_status: Option<UpdateStatus>,
-    }
-
-    /// A task.
-    struct DumpedTask of Task {
-        spec: TaskSpec,
-        service_id: String,
-        node_id: String,
-        slot: u32,
-        created_at: String,
-        status: TaskStatus,
-        desired_state: String,
-    }
-
-    /// A network.
-    struct DumpedNetwork of Network {
-        id: String,
-        name: String,
-        scope: String,
-        driver: String,
-        ingress: bool,
-        internal: bool,
-        attachable: bool,
-        labels: Pairs,
-        options: Pairs,
-        ipam: Ipam,
-    }
-}
-
-impl DumpedNode {
-    /// True if it is to be a manager.
-    #[must_use]
-    pub fn is_manager(&self) -> bool {
-        self.spec.role == "manager"
-    }
-}
-
-impl DumpedTask {
-    /// True if it runs and is meant to.
-    #[must_use]
-    pub fn is_running(&self) -> bool {
-        self.status.state == "running" && self.desired_state == "running"
-    }
-
-    /// True if it has ended.
-    #[must_use]
-    pub fn has_ended(&self) -> bool {
-        matches!(self.status.state.as_str(), "complete" | "shutdown" | "failed" | "rejected")
-    }
-}
 
 /// A time in a dump: RFC 3339, in any zone, or with an offset as other tools write it. None before 1970, where Go has the time that stands for "never".
 #[must_use]
@@ -101,7 +32,7 @@ fn with_usual_offset(text: &str) -> String {
 
 /// The names of nodes in the scenario, by their IDs: their simplified hostnames, with a number if that name is taken.
 #[must_use]
-pub fn node_names(nodes: &[DumpedNode]) -> BTreeMap<&str, String> {
+pub fn node_names(nodes: &[Node]) -> BTreeMap<&str, String> {
     // Scenarios reserve two names, and have a zone called `default`.
     let mut taken = SortedSet::from(["all", "self", "default"].map(str::to_owned));
     let mut names = BTreeMap::new();
@@ -127,4 +58,21 @@ pub fn unused_name(name: &str, is_taken: impl Fn(&str) -> bool) -> String {
         candidate = format!("{name}-{number}");
     }
     candidate
+}
+
+/// Whether a node may get tasks. None if the dump does not say it, or uses a word that docker does not know.
+#[must_use]
+pub fn availability(node: &Node) -> Option<Availability> {
+    match node.spec.availability.as_str() {
+        "active" => Some(Availability::Active),
+        "pause" => Some(Availability::Pause),
+        "drain" => Some(Availability::Drain),
+        _ => None,
+    }
+}
+
+/// True if a node is known to be neither paused nor drained.
+#[must_use]
+pub fn is_active(node: &Node) -> bool {
+    availability(node) == Some(Availability::Active)
 }

@@ -5,9 +5,9 @@
 use std::time::Duration;
 
 use sim_core::RestartRefusal;
-use sim_core::model::obstacle::ObstacleKind;
 use sim_core::kernel::SimDuration;
 use sim_core::model::TaskState;
+use sim_core::model::obstacle::ObstacleKind;
 
 use crate::errors::ErrorClass;
 use crate::history::{Condition, ReplicaHistory, TaskRecord};

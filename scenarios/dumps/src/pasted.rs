@@ -6,7 +6,7 @@ mod sources;
 use std::collections::BTreeSet;
 use std::time::{Duration, SystemTime};
 
-use docker_api::ManagerStatus;
+use docker_api::{ManagerStatus, Node, Service, Task};
 use scenarios::parse::any_size;
 use sim_core::kernel::SortIndirect;
 use sim_core::model::TaskState;
@@ -14,7 +14,6 @@ use sim_core::model::TaskState;
 use self::sources::{Source, pieces};
 use crate::engine::LocalEngine;
 use crate::errors::{ErrorClass, completed, readable_error};
-use crate::objects::{DumpedNode, DumpedService, DumpedTask};
 use crate::{Dump, DumpFile};
 
 /// The moment from which the ages in a table count back. Any would do.
@@ -152,7 +151,7 @@ impl Pasted {
             ["Ready", "Down", "Unknown", "Disconnected"].contains(&pair[0])
                 && ["Active", "Pause", "Drain"].contains(&pair[1])
         })?;
-        let mut node = DumpedNode { id: words[0].to_owned(), ..DumpedNode::default() };
+        let mut node = Node { id: words[0].to_owned(), ..Node::default() };
         node.description.hostname = (*words[..at].iter().rfind(|word| **word != "Accepted")?).to_owned();
         node.status.state = words[at].to_lowercase();
         node.spec.availability = words[at + 1].to_lowercase();
@@ -279,7 +278,7 @@ impl Pasted {
             let is_newest = index == 0 || rows[index - 1].name != row.name;
             let before = rows.get(index + 1).filter(|before| before.name == row.name).unwrap_or(row);
             created = before.age.max(if is_newest { row.age } else { created + Duration::from_nanos(1) });
-            let mut task = DumpedTask { created_at: stamp(created), ..row.task.clone() };
+            let mut task = Task { created_at: stamp(created), ..row.task.clone() };
             task.status.timestamp = stamp(row.age);
             let nodes = self.dump.nodes.iter().filter(|node| node.description.hostname == task.node_id);
             // Of two nodes with one hostname, the one that is Down has the tasks whose end was never reported.
@@ -303,7 +302,7 @@ impl Pasted {
             .map(|task| &task.service_id)
             .collect();
         for TaskRow { task, .. } in rows.into_iter().filter(|row| seen.insert(row.task.service_id.clone())) {
-            let mut service = DumpedService { id: task.service_id.clone(), ..DumpedService::default() };
+            let mut service = Service { id: task.service_id.clone(), ..Service::default() };
             let is_job = jobs.contains(&task.service_id);
             service.spec.mode.replicated_job = is_job.then(Default::default);
             service.spec.mode.global = (task.slot == 0 && !is_job).then(Default::default);
@@ -362,7 +361,7 @@ struct TaskRow {
     id: String,
     name: String,
     age: Duration,
-    task: DumpedTask,
+    task: Task,
 }
 
 impl TaskRow {
@@ -385,11 +384,8 @@ impl TaskRow {
             return None;
         }
         let mut parts = name.split('.');
-        let mut task = DumpedTask {
-            service_id: parts.next()?.to_owned(),
-            node_id: node.to_owned(),
-            ..DumpedTask::default()
-        };
+        let mut task =
+            Task { service_id: parts.next()?.to_owned(), node_id: node.to_owned(), ..Task::default() };
         let replica = parts.next().unwrap_or(node);
         task.slot = replica.parse().unwrap_or(0);
         image.clone_into(&mut task.spec.container_spec.image);

@@ -1,14 +1,13 @@
 //! Reads the JSON documents of a dump and sorts them by what they describe.
 
-use docker_api::{FromJson, Network, Node, Service, SwarmInfo, Task};
+use docker_api::{self as api, FromJson, Network, Node, Service, SwarmInfo, Task};
 use serde_json::{Map, Value};
 use sim_core::kernel::{SortedMap, SortedSet};
-use stacks::api;
 
 use super::engine::LocalEngine;
 use super::objects::time;
 use super::syntax::{self, HOW_TO};
-use super::{Dump, DumpError, DumpFile, DumpedNetwork, DumpedService};
+use super::{Dump, DumpError, DumpFile, kept};
 
 /// The first key of the first object that `swarm-sim dump` writes. Its value is the version of the format.
 pub const MARK: &str = "SwarmSimDump";
@@ -62,9 +61,8 @@ pub fn read_with_engine(files: &[DumpFile]) -> Result<(Dump, LocalEngine), DumpE
         }
     }
     // Files with only some of the commands of `swarm-sim dump` often have only the networks of one stack.
-    if reading.has_mark || reading.has_info && reading.has_networks {
-        super::ingress::note_complete_network_list(&mut reading.dump);
-    }
+    let is_whole = reading.has_mark || reading.has_info && reading.has_networks;
+    reading.dump.has_all_networks = is_whole && !reading.dump.nodes.is_empty();
     let Reading { mut dump, engine, unknown, .. } = reading;
     dump.remarks.extend(unknown);
     super::unread::assume_files(&mut dump, &engine.unread);
@@ -124,16 +122,16 @@ impl Reading<'_> {
         if has("DesiredState") {
             let task: Task = self.typed(Value::Object(fields))?;
             self.note_predefined_networks(&task);
-            self.dump.tasks.push(task.into());
+            self.dump.tasks.push(kept::task(task));
         } else if has("Description") && spec_has("Role") {
             let node: Node = self.typed(Value::Object(fields))?;
-            put(&mut self.dump.nodes, &mut self.indices, node.into(), |node| &node.id);
+            put(&mut self.dump.nodes, &mut self.indices, kept::node(node), |node| &node.id);
         } else if has("Scope") && has("Driver") {
             self.has_networks = true;
             let object = Value::Object(fields);
             self.engine.read_peers(&object);
-            let network: Network = self.typed(object)?;
-            put(&mut self.dump.networks, &mut self.indices, network.into(), |network| &network.id);
+            let network = kept::network(self.typed(object)?);
+            put(&mut self.dump.networks, &mut self.indices, network, |network| &network.id);
         } else if has("Swarm") && has("ServerVersion") {
             self.has_info = true;
             self.has_mark |= has(MARK);
@@ -175,7 +173,7 @@ impl Reading<'_> {
         }
         let original = fields.get("Spec").cloned().unwrap_or_default();
         let updated = fields.get("UpdatedAt").and_then(Value::as_str).and_then(time);
-        let service = DumpedService::from(self.typed::<Service>(Value::Object(fields))?);
+        let service = kept::service(self.typed(Value::Object(fields))?);
         self.engine.updated.extend(updated.map(|time| (service.id.clone(), time)));
         let name = &service.spec.name;
         if original["TaskTemplate"].get("ContainerSpec").is_none() {
@@ -199,12 +197,12 @@ impl Reading<'_> {
         for network in task.networks_attachments.iter().map(|attachment| &attachment.network) {
             let name = &network.spec.name;
             if matches!(name.as_str(), "host" | "bridge") && !self.indices.contains_key(&network.id) {
-                let local = DumpedNetwork {
+                let local = Network {
                     id: network.id.clone(),
                     name: name.clone(),
                     scope: "local".to_owned(),
                     driver: name.clone(),
-                    ..DumpedNetwork::default()
+                    ..Network::default()
                 };
                 put(&mut self.dump.networks, &mut self.indices, local, |network| &network.id);
             }

@@ -3,6 +3,7 @@ mod services;
 
 use std::collections::BTreeMap;
 
+use docker_api as api;
 use scenarios::cluster::secs;
 use scenarios::edit::yaml;
 use scenarios::{Cluster, Scenario, ScenarioOptions};
@@ -12,14 +13,13 @@ use sim_core::kernel::SortedSet;
 use sim_core::model::constraint::Constraint;
 use sim_core::model::setup::image_name;
 use sim_core::model::{Slot, TaskState};
-use stacks::api;
 
 use self::services::{ServiceWriter, platform};
 use super::Dump;
 use super::adjust::{adjust, needs_node_addresses};
 use super::history::{Condition, ServiceHistory, histories, is_away};
 use super::ingress::Ingress;
-use super::objects::{DumpedNetwork, DumpedNode, DumpedService, VXLAN_OPTION, node_names, unused_name};
+use super::objects::{VXLAN_OPTION, node_names, unused_name};
 use super::secrets::proxies::LabelReaders;
 use super::secrets::remove::{self, Values};
 
@@ -46,7 +46,7 @@ impl Dump {
         }
         let readers = LabelReaders::of(self);
         let mut imported = remove::from_all_but_specs(self, &readers).write(Some(&readers));
-        let has_free_text = |service: &DumpedService| {
+        let has_free_text = |service: &api::Service| {
             let container = &service.spec.task_template.container_spec;
             let mut labels = service.spec.labels.keys().chain(container.labels.keys());
             container.command.len() + container.args.len() > 0
@@ -144,7 +144,7 @@ impl Dump {
         let managers = if self.nodes.is_empty() {
             remarks.push("the dump has no nodes: one manager was added, which runs all tasks".to_owned());
             1.into()
-        } else if self.nodes.iter().any(DumpedNode::is_manager) {
+        } else if self.nodes.iter().any(api::Node::is_manager) {
             of_role(true)
         } else {
             remarks.push("the dump has no manager: one was added, which runs no tasks".to_owned());
@@ -156,7 +156,7 @@ impl Dump {
 
     fn settings_table(&self) -> Map<String, Value> {
         let mut table = Map::new();
-        for (name, value) in self.settings.iter().filter(|(name, _)| *name != super::ingress::COUNT_KEY) {
+        for (name, value) in &self.settings {
             table.insert(
                 name.clone(),
                 if name == "heartbeat" { format!("{value}ns").into() } else { (*value).into() },
@@ -224,7 +224,7 @@ fn pull_times(services: &[ServiceHistory<'_>]) -> Map<String, Value> {
 }
 
 /// A network as a scenario has it: without its IPv6 subnets, its VXLAN IDs and values that are the default.
-fn network_table(network: &DumpedNetwork) -> Value {
+fn network_table(network: &api::Network) -> Value {
     let mut options = network.options.clone();
     options.remove(VXLAN_OPTION);
     let driver = Some(network.driver.clone()).filter(|driver| driver != "overlay");
@@ -239,6 +239,7 @@ fn network_table(network: &DumpedNetwork) -> Value {
         ipam: has_ranges.then_some(ipam),
         internal: network.internal,
         attachable: network.attachable,
+        ..api::NetworkSpec::default()
     })
 }
 
@@ -248,7 +249,7 @@ fn is_ipv6(pool: &api::IpamPool) -> bool {
 
 /// A node as a host of the scenario, without the values that are the default. With `has_address`, it keeps its IP
 /// address.
-fn node_table(node: &DumpedNode, name: &str, has_address: bool) -> Value {
+fn node_table(node: &api::Node, name: &str, has_address: bool) -> Value {
     let description = &node.description;
     let resources = &description.resources;
     let mut table = Map::new();

@@ -2,9 +2,9 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use docker_api as api;
 use serde_json::Value;
 use sim_core::kernel::SortedSet;
-use stacks::api;
 
 use crate::Dump;
 

@@ -3,10 +3,12 @@ use std::fmt;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
-use sim_core::model::setup::by_image::image_key;
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::{DockerCommand, StackCommand};
-use sim_core::model::setup::{HostSetup, ImageProfile, ImageSetup, MemoryUse, Needs, Settings, Setup, Start, SwarmPart};
+use sim_core::model::setup::by_image::image_key;
+use sim_core::model::setup::{
+    HostSetup, ImageProfile, ImageSetup, MemoryUse, Needs, Settings, Setup, Start, SwarmPart,
+};
 use sim_core::model::{HostId, IdMap, ObjectId, ServiceSpec, ZoneId};
 use sim_core::policy::SharedPolicy;
 use sim_core::record::Keep;

@@ -17,7 +17,6 @@ use crate::prompt::{ClientHost, client_host};
 /// How long a client waits for its engine. A real one has no timeout.
 pub(crate) const ANSWER_TIMEOUT: SimDuration = secs(120);
 
-
 /// A docker client with the files of the working directory.
 pub(super) fn local_client() -> Client<'static> {
     Client::on_disk(&std::env::current_dir().unwrap_or_default().to_string_lossy())
@@ -205,7 +204,6 @@ impl Cluster {
         self.stimulate(Stimulus::Commands { host, commands: vec![client] });
         id
     }
-
 
     /// Lets a client send a valid command now, as an entry of the timeline would.
     pub(crate) fn enter_command(&mut self, line: &str, watcher: &mut dyn Watcher) {

@@ -2,8 +2,8 @@
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
-use sim_core::model::{Fault, CommandId, Fact, FailureDetail, HostId, Service, TrafficId, Setup};
-use sim_core::model::setup::{ErrorRate, TimelineEntry, Traffic};
+use sim_core::model::setup::{ErrorRate, Stimulus, TimelineEntry, Traffic};
+use sim_core::model::{CommandId, Fact, FailureDetail, Fault, HostId, Service, Setup, TrafficId};
 use sim_core::progress::ServiceProgress;
 
 use super::{Cluster, SimTime};

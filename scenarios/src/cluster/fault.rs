@@ -1,8 +1,8 @@
 //! Faults in a running cluster. Methods that name a host panic if the cluster has none of that name.
 
-use sim_core::model::{Fault, LogOnFullDisk, Place};
 use sim_core::kernel::SimDuration;
 use sim_core::model::setup::Stimulus;
+use sim_core::model::{Fault, LogOnFullDisk, Place};
 
 use super::{Cluster, Watcher};
 use crate::ScenarioErrors;
@@ -57,7 +57,6 @@ impl Cluster {
         self.inject(Fault::FreeDisk { hosts });
     }
 
-
     /// Partitions two hosts: no messages pass between them until [`Cluster::heal`]. The second can be `all`, for all others.
     pub fn cut(&mut self, host: &str, other: &str) {
         for (from, to) in self.links(host, other) {
@@ -87,9 +86,12 @@ impl Cluster {
     /// The process of a task's container gets SIGKILL: `web.2`.
     ///
     /// # Panics
-    /// If no task has had this name: see [`Cluster::try_kill_task`].
+    /// If no task has had this name.
     pub fn kill_task(&mut self, task: &str) {
-        self.try_kill_task(task).unwrap_or_else(|error| panic!("{error}"));
+        if let Err(error) = self.find_task(task) {
+            panic!("{error}");
+        }
+        self.inject(Fault::KillTask { task: task.to_owned() });
     }
 
     /// Any fault or repair, as `fault` in a scenario file has it: `cut: [worker-1, all], for: 30s`.
@@ -136,7 +138,8 @@ impl Cluster {
         let mut repairs = Vec::new();
         for fault in faults {
             let beginning = Stimulus::from(fault.clone());
-            let entry_index = self.watched(watcher, |simulation, observer| simulation.stimulate(beginning, observer));
+            let entry_index =
+                self.watched(watcher, |simulation, observer| simulation.stimulate(beginning, observer));
             repairs.extend(lasts.and_then(|_| Stimulus::end_of(entry_index, &fault)));
         }
         lasts.map(|lasts| (lasts, repairs))

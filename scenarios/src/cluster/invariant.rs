@@ -6,7 +6,7 @@ use std::fmt;
 use std::ops::Range;
 use std::sync::{Arc, OnceLock, Weak};
 
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedSet};
 use sim_core::model::{FactId, FactRecord};
 
 use super::Cluster;
@@ -265,7 +265,8 @@ impl Cluster {
             return "There is no chain of causes, because the cluster keeps no facts.\n".to_owned();
         };
         self.report(|run| {
-            let facts: Vec<&FactRecord> = run.recording.facts[first.min(last)..end].iter().filter(is_told).collect();
+            let facts: Vec<&FactRecord> =
+                run.recording.facts[first.min(last)..end].iter().filter(is_told).collect();
             let causes: SortedSet<FactId> = facts.iter().map(|record| record.cause).collect();
             let effects =
                 facts.into_iter().filter(|record| record.id == FactId::START || !causes.contains(&record.id));

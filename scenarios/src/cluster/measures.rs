@@ -1,10 +1,10 @@
 //! Latency, load and availability by name, for controllers, claims and assertions.
-use sim_core::traffic::{RECENT_MAX, RequestStats, ServiceLoad};
+use sim_core::kernel::SimDuration;
 use sim_core::metrics::Readiness;
 use sim_core::metrics::impact::{ServiceImpact, WHOLE_RUN};
 use sim_core::metrics::obstacles::Recovery;
-use sim_core::kernel::SimDuration;
 use sim_core::model::{ObjectId, ServiceId, TrafficId};
+use sim_core::traffic::{RECENT_MAX, RequestStats, ServiceLoad};
 
 use super::{Cluster, QueryError, secs};
 

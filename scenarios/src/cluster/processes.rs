@@ -12,8 +12,8 @@ use sim_core::kernel::{SimDuration, SimTime};
 pub use self::access::EngineAccess;
 use self::hosted::{Context, Hosted};
 use super::{Cluster, Watcher};
-use crate::controllers::DeclaredController;
 use crate::Scenario;
+use crate::controllers::DeclaredController;
 
 /// The exit codes with which a shell says that it cannot run a command.
 const CANNOT_RUN: [i32; 2] = [126, 127];

@@ -172,45 +172,6 @@ impl Cluster {
         self.status_of(name).ok_or_else(|| QueryError::unknown("service", name, self.services()))
     }
 
-    /// The tasks of a service that must exist, old ones included.
-    ///
-    /// # Errors
-    /// If the cluster has no such service, or no manager runs.
-    pub fn try_tasks(&self, service: &str) -> Result<Vec<TaskStatus>, QueryError> {
-        self.try_service(service)?;
-        self.store().ok_or(QueryError::NoManager)?;
-        Ok(self.tasks(service))
-    }
-
-    /// The state of a host's node; none if the host is not in the swarm.
-    ///
-    /// # Errors
-    /// If the cluster has no such host, or no manager runs.
-    pub fn try_node(&self, host: &str) -> Result<Option<NodeState>, QueryError> {
-        self.find_host(host)?;
-        self.store().ok_or(QueryError::NoManager)?;
-        Ok(self.node(host))
-    }
-
-    /// Like [`Cluster::backends`].
-    ///
-    /// # Errors
-    /// If the cluster has no such host.
-    pub fn try_backends(&self, host: &str, port: u16) -> Result<Vec<String>, QueryError> {
-        self.find_host(host)?;
-        Ok(self.backends(host, port))
-    }
-
-    /// Like [`Cluster::kill_task`].
-    ///
-    /// # Errors
-    /// If no task has had this name. Nothing happens then.
-    pub fn try_kill_task(&mut self, task: &str) -> Result<(), QueryError> {
-        self.find_task(task)?;
-        self.inject(Fault::KillTask { task: task.to_owned() });
-        Ok(())
-    }
-
     /// Succeeds if a service has had this name.
     pub(super) fn find_past_service(&self, name: &str) -> Result<(), QueryError> {
         let known = || self.objects().services().map(|(_, service)| service.name.as_str());

@@ -6,12 +6,12 @@ use sim_core::model::Setup;
 
 use super::processes::seam::SharedProgram;
 use super::{Harness, RunFailure};
+use crate::Scenario;
 use crate::controllers::DeclaredController;
 use crate::declared::POLICY_SUBJECT;
 use crate::edit::{self, yaml};
 use crate::error::Location;
 use crate::fault_plan::takes_scripts;
-use crate::Scenario;
 
 /// A controller that runs as a process on a host, for [`Harness::process`]. `swarm_sim::controller::from_fn` makes one.
 #[derive(Clone, Debug)]

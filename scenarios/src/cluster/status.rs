@@ -1,8 +1,12 @@
 //! The state of nodes, services and tasks.
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use sim_core::metrics::{ServiceEntry, TaskEntry};
-use sim_core::model::{Availability, NodeRole, NodeState, ServiceId, Task, TaskId, TaskState, UpdateState};
+use sim_core::model::{
+    Availability, Labels, NodeId, NodeRole, NodeState, Resources, ServiceId, ServiceMode, ServiceSpec, Task,
+    TaskId, TaskSpec, TaskState, UpdateState,
+};
 
 use super::{Cluster, QueryError};
 use crate::ManagerCondition;
@@ -16,11 +20,15 @@ pub struct ServiceStatus {
     reported: u64,
     wanted: u64,
     update: Option<UpdateState>,
+    spec: Option<Arc<ServiceSpec>>,
 }
 
-/// A task at one moment. [`TaskDetails`](super::TaskDetails) has more.
+/// A task at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct TaskStatus {
+    /// What tells it from the earlier tasks of its slot, which have the same name. Facts and the store use it too.
+    pub id: TaskId,
     /// Its name: `web.2`, or `agent.w1` for a global service.
     pub name: String,
     /// The host that it was assigned to.
@@ -31,10 +39,18 @@ pub struct TaskStatus {
     pub desired: TaskState,
     /// Its error message, which says why it ended or waits; may be empty.
     pub error: String,
+    /// True if the process of its container really runs, whatever the managers know. On a host that has crashed, a task
+    /// keeps the state `Running` for a while, but is not alive.
+    pub is_alive: bool,
+    /// Its slot: from 1 in a replicated service, from 0 in a job, and none in a global service or job.
+    pub slot: Option<u32>,
+    /// Its spec.
+    pub spec: Arc<TaskSpec>,
 }
 
-/// A node at one moment. [`NodeDetails`](super::NodeDetails) has more.
+/// A node at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct NodeStatus {
     /// Its host.
     pub host: String,
@@ -46,6 +62,29 @@ pub struct NodeStatus {
     pub role: NodeRole,
     /// Its status as a manager; none for a worker.
     pub manager: Option<ManagerCondition>,
+    /// Its node labels.
+    pub labels: Labels,
+    /// What it has: billionths of a CPU, bytes, and generic resources.
+    pub capacity: Resources,
+    /// What its tasks reserve, from their assignment until they have ended.
+    pub reserved: Resources,
+}
+
+impl NodeStatus {
+    /// The value of a node label; empty if it has none of this name.
+    #[must_use]
+    pub fn label(&self, name: &str) -> &str {
+        self.labels.get(name).map_or("", String::as_str)
+    }
+}
+
+impl TaskStatus {
+    /// Its image, without a digest: `nginx:1.27`.
+    #[must_use]
+    pub fn image(&self) -> &str {
+        let image = &self.spec.container.image;
+        image.split_once('@').map_or(image, |(tagged, _digest)| tagged)
+    }
 }
 
 impl ServiceStatus {
@@ -92,6 +131,18 @@ impl ServiceStatus {
     pub fn update(&self) -> Option<UpdateState> {
         self.update
     }
+
+    /// Its spec. None if it does not exist, or no manager runs.
+    #[must_use]
+    pub fn spec(&self) -> Option<&ServiceSpec> {
+        self.spec.as_deref()
+    }
+
+    /// The value of a service label; empty if it has none of this name.
+    #[must_use]
+    pub fn label(&self, name: &str) -> &str {
+        self.spec().and_then(|spec| spec.annotations.labels.get(name)).map_or("", String::as_str)
+    }
 }
 
 impl Cluster {
@@ -114,6 +165,7 @@ impl Cluster {
     }
 
     /// The states of all services, by name. It takes as long as [`Cluster::service`] takes for one.
+    #[doc(hidden)]
     #[must_use]
     pub fn service_statuses(&self) -> BTreeMap<&str, ServiceStatus> {
         let objects = self.objects();
@@ -143,6 +195,7 @@ impl Cluster {
             reported: service.counts.running,
             wanted: service.desired(),
             update: service.update,
+            spec: self.store().and_then(|store| store.service(id)).map(|stored| Arc::clone(&stored.spec)),
         }
     }
 
@@ -153,7 +206,7 @@ impl Cluster {
     }
 
     /// The tasks of a service in the store of the managers, old ones included. Empty if there is no such service or no
-    /// manager runs, which are errors with [`Cluster::try_tasks`].
+    /// manager runs.
     #[must_use]
     pub fn tasks(&self, service: &str) -> Vec<TaskStatus> {
         self.stored_tasks(service).map(|task| self.task_status(task)).collect()
@@ -170,12 +223,22 @@ impl Cluster {
     pub(super) fn task_status(&self, task: &Task) -> TaskStatus {
         let view = self.simulation().view();
         let node = task.node.and_then(|id| view.store()?.node(id));
+        let service = task.service.and_then(|id| self.objects().service(id));
+        let is_per_node = service
+            .is_some_and(|service| matches!(service.mode, ServiceMode::Global | ServiceMode::GlobalJob));
+        // A container outlives the removal of its node from the store, and the index still knows its host.
+        let host = task.node.and_then(|id| self.objects().node(id)).map(|node| node.host);
+
         TaskStatus {
+            id: task.id,
             name: view.task_name(task.id).unwrap_or_default(),
             host: node.map(|node| view.host_name(node.host).to_owned()),
             state: task.status.state,
             desired: task.desired_state,
             error: task.status.err.to_string(),
+            is_alive: host.is_some_and(|host| view.runs_task(host, task.id)),
+            slot: (!is_per_node).then_some(task.slot.0),
+            spec: Arc::clone(&task.spec),
         }
     }
 
@@ -183,15 +246,46 @@ impl Cluster {
     #[must_use]
     pub fn nodes(&self) -> Vec<NodeStatus> {
         let view = self.simulation().view();
-        let listings = view.node_listings().into_iter();
-        let nodes = listings.map(|listing| NodeStatus {
-            host: view.host_name(listing.node.host).to_owned(),
-            state: listing.node.status.state,
-            availability: listing.node.spec.availability,
-            role: listing.node.role,
-            manager: listing.manager.map(|status| ManagerCondition::of(status.leader, status.reachable)),
-        });
-        nodes.collect()
+        let mut nodes = Vec::new();
+        for listing in view.node_listings() {
+            let node = &listing.node;
+            let capacity = node.description.as_ref().and_then(|description| description.resources.clone());
+            nodes.push(NodeStatus {
+                host: view.host_name(node.host).to_owned(),
+                state: node.status.state,
+                availability: node.spec.availability,
+                role: node.role,
+                manager: listing.manager.map(|status| ManagerCondition::of(status.leader, status.reachable)),
+                labels: node.spec.annotations.labels.clone(),
+                capacity: capacity.unwrap_or_default(),
+                reserved: self.reserved_on(node.id),
+            });
+        }
+        nodes
+    }
+
+    /// The same as [`Cluster::nodes`].
+    #[must_use]
+    pub fn node_details(&self) -> Vec<NodeStatus> {
+        self.nodes()
+    }
+
+    fn reserved_on(&self, node: NodeId) -> Resources {
+        let mut reserved = Resources::default();
+        for task in self.store().into_iter().flat_map(|store| store.tasks_of_node(node)) {
+            let holds_resources = (TaskState::Assigned..=TaskState::Running).contains(&task.status.state);
+            if !holds_resources {
+                continue;
+            }
+            if let Some(amounts) =
+                task.spec.resources.as_ref().and_then(|resources| resources.reservations.as_ref())
+            {
+                reserved.nano_cpus += amounts.nano_cpus;
+                reserved.memory_bytes += amounts.memory_bytes;
+            }
+            reserved.generic.extend_from_slice(&task.assigned_generic);
+        }
+        reserved
     }
 
     /// The host of the leader, if there is one.
@@ -211,7 +305,7 @@ impl Cluster {
     /// The backends of a published TCP port in a host's load balancer, by task name.
     ///
     /// # Panics
-    /// If the cluster has no such host: see [`Cluster::try_backends`].
+    /// If the cluster has no such host.
     #[must_use]
     pub fn backends(&self, host: &str, port: u16) -> Vec<String> {
         let tasks = self.simulation().view().backends_of_port(self.host(host), port);
@@ -229,7 +323,7 @@ impl Cluster {
     /// The state of a host's node; none if the host is not in the swarm or no manager runs.
     ///
     /// # Panics
-    /// If the cluster has no such host: see [`Cluster::try_node`].
+    /// If the cluster has no such host.
     #[must_use]
     pub fn node(&self, host: &str) -> Option<NodeState> {
         let view = self.simulation().view();

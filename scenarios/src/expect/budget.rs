@@ -1,6 +1,6 @@
 //! The error budgets of objectives: which lost requests they limit, and what share of all requests they allow for them.
-use sim_core::traffic::tally::ByLoss;
 use sim_core::kernel::Ppm;
+use sim_core::traffic::tally::ByLoss;
 
 use super::RequestCount;
 use super::objective::{ANY_SHARE, Objective};

@@ -10,7 +10,6 @@ use super::Distribution;
 /// Longer times are cut to this. It is beyond the end of every run, and two of them fit into a time.
 const SECONDS_MAX: f64 = 4e9;
 
-
 /// A time in whole seconds, and at least one.
 pub(super) fn draw(distribution: Distribution, stream: &mut Stream) -> SimDuration {
     let uniform = uniform(stream);
@@ -101,7 +100,7 @@ mod tests {
     #[test]
     fn draws_have_the_mean_of_their_distribution() {
         for (distribution, expected, _) in with_moments() {
-            let mean = mean_days(|stream| distribution.draw(stream));
+            let mean = mean_days(|stream| draw(distribution, stream));
             assert!((mean / expected - 1.0).abs() < 0.04, "{distribution:?} has the mean {mean}");
         }
     }
@@ -109,7 +108,7 @@ mod tests {
     #[test]
     fn the_first_failure_comes_after_the_mean_residual_life() {
         for (distribution, mean, mean_square) in with_moments() {
-            let first = mean_days(|stream| distribution.draw_first(stream));
+            let first = mean_days(|stream| draw_first(distribution, stream));
             let expected = mean_square / (2.0 * mean);
             assert!((first / expected - 1.0).abs() < 0.04, "{distribution:?}: {first} instead of {expected}");
         }

@@ -82,7 +82,7 @@ impl<'a> Mistakes<'a> {
     }
 
     pub fn add(&mut self, at: YamlPosition, problem: Problem, help: impl Into<String>) {
-        self.errors.push(ScenarioError { at: self.source.location(at, ""), problem, help: help.into() });
+        self.errors.push(ScenarioError::new(self.source.location(at, ""), problem, help.into()));
     }
 
     /// What was read, which only counts if there were no errors.

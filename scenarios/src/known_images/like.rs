@@ -1,9 +1,9 @@
 //! `like`: puts the keys of a known image beneath those of an entry of `images`, before the file is read.
 
 use serde_json::Value;
-use sim_core::model::setup::by_image::{find_by_image, image_key};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::ServiceSpec;
+use sim_core::model::setup::by_image::{find_by_image, image_key};
 use sim_core::model::setup::image_name;
 
 use super::fit::Usage;
@@ -107,7 +107,7 @@ fn services_by_entry<'a>(
 fn unknown_image(like: String, at: Location) -> ScenarioError {
     let mut help = suggest::help(image_name(&like), all().iter().map(KnownImage::name), "known images");
     help.push_str(". For another image, leave out `like` and write its keys");
-    ScenarioError { at, problem: Problem::Invalid { what: "known image", text: like }, help }
+    ScenarioError::new(at, Problem::Invalid { what: "known image", text: like }, help)
 }
 
 /// The text with its first `${name}` replaced by the value from `sets`, or else from `parameters`.

@@ -3,10 +3,10 @@
 use reports::analysis::untested::Untested;
 use reports::locale::Locale;
 use serde_json::{Map, Value, json};
-use sim_core::model::program::check::CheckVerdict;
-use sim_core::model::setup::by_image::{has_image_key, image_key};
 use sim_core::kernel::SortedMap;
 use sim_core::model::image::ImageReference;
+use sim_core::model::program::check::CheckVerdict;
+use sim_core::model::setup::by_image::{has_image_key, image_key};
 use sim_core::model::{ContainerSpec, HostId, ServiceSpec, Setup, TransportProtocol};
 
 use super::fit::{Usage, data_paths, last_check};

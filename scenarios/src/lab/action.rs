@@ -3,7 +3,7 @@ use std::net::Ipv4Addr;
 
 use serde_json::{Value, json};
 use sim_core::kernel::SimTime;
-use sim_core::model::{CommandId, HostId, Setup, TrafficId, DockerCommand};
+use sim_core::model::{CommandId, DockerCommand, HostId, Setup, TrafficId};
 
 use crate::{Cluster, edit};
 

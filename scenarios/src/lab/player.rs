@@ -10,8 +10,10 @@ use std::sync::Arc;
 use reports::ScenarioInfo;
 use reports::locale::Locale;
 use sim_core::Simulation;
-use sim_core::kernel::{SortIndirect, SimTime};
-use sim_core::model::setup::{Exchange, HostSetup, ScriptSource, ShellSession, Start, Stimulus, SwarmPart, TimelineEntry};
+use sim_core::kernel::{SimTime, SortIndirect};
+use sim_core::model::setup::{
+    Exchange, HostSetup, ScriptSource, ShellSession, Start, Stimulus, SwarmPart, TimelineEntry,
+};
 use sim_core::model::{HostId, ObjectId, Setup, ZoneId};
 use sim_core::record::Keep;
 use stacks::{Client, FileError};

@@ -129,7 +129,7 @@ fn check(player: &Player, scripts: &[ScriptEntry], source: &SourceText<'_>) -> R
         if exchange.is_mistake && !entry.allows_mistakes {
             let (problem, help) = mistake(exchange);
             let at = if entry.is_block { source.row(&entry.at, row) } else { entry.at.clone() };
-            errors.push(ScenarioError { at, problem: Problem::Refused(problem), help });
+            errors.push(ScenarioError::new(at, Problem::Refused(problem), help));
         }
     }
     if errors.is_empty() { Ok(()) } else { Err(ScenarioErrors::new(errors)) }

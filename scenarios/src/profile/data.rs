@@ -1,6 +1,6 @@
 //! Whether a service has lasting data, a cache, or only configuration.
-use reports::analysis::profile::{Clue, Data, Statement, Trait};
 use reports::analysis::mounts::MountUse;
+use reports::analysis::profile::{Clue, Data, Statement, Trait};
 use sim_core::model::spec::{Mount, MountKind};
 use sim_core::model::{ServiceSpec, Setup};
 
@@ -16,9 +16,8 @@ pub fn data_of(spec: &ServiceSpec, setup: &Setup) -> Trait<Data> {
     }
     let container = &spec.task.container;
     let known = known_images::of_reference(&container.image);
-    let image_has_data =
-        setup.data_of(&container.image).is_some_and(|data| !data.paths.is_empty())
-            || known.is_some_and(|known| known.keeps_data(spec));
+    let image_has_data = setup.data_of(&container.image).is_some_and(|data| !data.paths.is_empty())
+        || known.is_some_and(|known| known.keeps_data(spec));
     // A task such as `db-init` only uses the client in the image of a database.
     let is_declared = image_has_data && (setup_word(spec).is_none() || runs_known_program(spec));
     // The log of a database or a broker can be its data.
@@ -85,4 +84,10 @@ fn without_data(spec: &ServiceSpec) -> Trait<Data> {
 
 fn clue_of(mount: &Mount) -> Clue {
     Clue::Mount(Box::new(mount.clone()))
+}
+
+/// True if a service has a writable volume or bind mount that is more than configuration or logs, or an image that keeps data.
+#[must_use]
+pub fn keeps_data(setup: &Setup, spec: &ServiceSpec) -> bool {
+    data_of(spec, setup).value.is_protected()
 }

@@ -8,7 +8,7 @@ use super::names::{
     CONVERTING_WORDS, has_socket, has_store_image, has_word, is_proxy, migration_word, runs_known_program,
     store_word, word_of_program,
 };
-use crate::docker::internal::unknown::may_have_placeholder;
+use crate::docker::unknown::may_have_placeholder;
 use crate::known_images;
 
 /// How the digest of a value begins in a dump.

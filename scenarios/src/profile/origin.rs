@@ -3,7 +3,7 @@ use reports::analysis::profile::{Answer, Clue, Statement, Trait};
 use sim_core::model::setup::image_name;
 use sim_core::model::{ServiceSpec, Setup, Storage};
 
-use crate::docker::internal::unknown::may_have_placeholder;
+use crate::docker::unknown::may_have_placeholder;
 
 /// A comment on the first line, and then the names.
 const OFFICIAL_IMAGES: &str = include_str!("official-images.txt");

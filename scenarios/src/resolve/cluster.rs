@@ -39,8 +39,7 @@ pub(super) fn resolve(
     settings: &Settings,
 ) -> ResolvedCluster {
     let ClusterFile { start, managers, workers, links, shared_folders, .. } = &file.value;
-    reader.setup.shared_folders =
-        super::data::folders(reader, shared_folders.as_ref(), "shared_folders");
+    reader.setup.shared_folders = super::data::folders(reader, shared_folders.as_ref(), "shared_folders");
     let words = [("settled", Start::Settled), ("empty", Start::Empty), ("off", Start::Off)];
     let start = reader.given(start, "start", word("start state", &words));
     let mut cluster = ResolvedCluster { start: start.unwrap_or_default(), ..ResolvedCluster::default() };

@@ -2,9 +2,11 @@
 use std::sync::Arc;
 
 use docker_api::{FromJson, ReadError, Scalars};
-use sim_core::model::initial_state::{FailureEnd, FailureScope, InitialIngress, InitialTask, TaskFailure, TaskFlag};
 use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::command::ServiceCreate;
+use sim_core::model::initial_state::{
+    FailureEnd, FailureScope, InitialIngress, InitialTask, TaskFailure, TaskFlag,
+};
 use sim_core::model::setup::{ExistingObjects, ExistingService, ExistingTask};
 use sim_core::model::task::NonZeroExit;
 use sim_core::model::{FileKind, FileSpec, NetworkSpec, ServiceMode, Slot, TaskState, UpdateState};

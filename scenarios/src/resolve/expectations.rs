@@ -19,7 +19,10 @@ use super::reader::{HERE, Read, Reader, number, word};
 use super::timeline::ResolvedTimeline;
 use crate::Expectation;
 use crate::error::{Location, Problem};
-use crate::expect::{Bounds, ContainerCount, DataCondition, ExpectationSubject, Objective, When, ClusterCondition, NodeCondition, ServiceCondition, TrafficCondition};
+use crate::expect::{
+    Bounds, ClusterCondition, ContainerCount, DataCondition, ExpectationSubject, NodeCondition, Objective,
+    ServiceCondition, TrafficCondition, When,
+};
 use crate::file::{self, ExpectationFile, NumberOrBounds, TextOrTable};
 use crate::yaml::Spanned;
 
@@ -34,7 +37,8 @@ pub(super) fn resolve(
         reader.within(format!("expect/{index}"), |reader| {
             let at = reader.place(file.at, HERE);
             let (file, names) = (&file.value, &cluster.names);
-            ExpectationReader { reader, file, names, timeline, sites, at, site: None, objectives: Vec::new() }.resolve()
+            ExpectationReader { reader, file, names, timeline, sites, at, site: None, objectives: Vec::new() }
+                .resolve()
         })
     };
     files.iter().enumerate().filter_map(read).collect()
@@ -79,7 +83,9 @@ impl ExpectationReader<'_, '_> {
                 conditions.extend(objectives.into_iter().map(ServiceCondition::Objective));
             }
             ExpectationSubject::Node { conditions, .. } => conditions.extend(alive.map(NodeCondition::Alive)),
-            ExpectationSubject::Cluster { conditions } => conditions.extend(containers.map(ClusterCondition::Containers)),
+            ExpectationSubject::Cluster { conditions } => {
+                conditions.extend(containers.map(ClusterCondition::Containers))
+            }
             ExpectationSubject::Traffic { conditions, .. } => {
                 conditions.extend(late.map(TrafficCondition::Late));
                 conditions.extend(objectives.into_iter().map(TrafficCondition::Objective));

@@ -1,18 +1,18 @@
 //! `fault`: the kind of fault, its targets, its duration and its repair.
 
-use sim_core::model::{Fault, ContainerAction, EndSignal, Firewall, HostId, Place, RegistryState};
 use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::image::ImageReference;
+use sim_core::model::{ContainerAction, EndSignal, Fault, Firewall, HostId, Place, RegistryState};
 
 use super::cluster::read_address;
 use super::infrastructure::{ClosedPorts, closed_ports, log_on_full_disk};
 use super::names::{self, ALL, PlaceNames};
 use super::reader::{HERE, Reader, position, unit, word};
 use crate::error::{Location, NameKind, Problem};
+pub(super) use crate::file::FaultFile;
 use crate::file::{FaultSyntax, NameList, Targets, TextOrList, YamlText, is_name};
 use crate::yaml::Spanned;
 use crate::{suggest, units};
-pub(super) use crate::file::FaultFile;
 
 /// The time from the shutdown of a `reboot` to the start of the engine, unless the file states it.
 const REBOOT: SimDuration = SimDuration::from_secs(60);
@@ -377,9 +377,7 @@ fn link_faults(
         LinkKind::Slow => vec![Fault::Slow { from, to, one_way, by }],
         LinkKind::Loss => vec![Fault::Loss { from, to, one_way, rate }],
         LinkKind::GossipLoss => vec![Fault::GossipLoss { from, to, one_way, rate }],
-        LinkKind::Block => {
-            ports.iter().map(|port| Fault::Block { from, to, one_way, port: *port }).collect()
-        }
+        LinkKind::Block => ports.iter().map(|port| Fault::Block { from, to, one_way, port: *port }).collect(),
     };
     rules.map(Fault::BlockPackets).chain(pairs.iter().copied().flat_map(faults)).collect()
 }

@@ -1,9 +1,9 @@
 //! The keys for disks, registry tokens, firewalls and the options of a swarm's networks.
 
 use sim_core::kernel::SortedSet;
-use sim_core::model::setup::{ImageProfile, Start, SwarmNetworking, SwarmPart};
-use sim_core::model::{LogOnFullDisk, Packets, SwarmPort, DockerCommand};
 use sim_core::model::command::SwarmCommand;
+use sim_core::model::setup::{ImageProfile, Start, SwarmNetworking, SwarmPart};
+use sim_core::model::{DockerCommand, LogOnFullDisk, Packets, SwarmPort};
 
 use super::cluster::ResolvedCluster;
 use super::reader::{Reader, word};

@@ -8,8 +8,8 @@ mod table;
 mod times;
 mod values;
 
-use sim_core::model::setup::rate_curve::{RATE_UNIT, RateCurve};
 use sim_core::kernel::SimDuration;
+use sim_core::model::setup::rate_curve::{RATE_UNIT, RateCurve};
 use stacks::Client;
 
 use super::reader::Reader;

@@ -3,9 +3,9 @@ use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::sync::Arc;
 
+use reports::analysis::load_files::LoadSummary;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::Setup;
-use reports::analysis::load_files::LoadSummary;
 
 use super::parameters;
 use crate::declared::Declared;
@@ -60,8 +60,8 @@ impl<'a> Reader<'a> {
             sets: Vec::new(),
             errors: Vec::new(),
             setup: Setup::default(),
- load_files: Vec::new(),
- data_path_ports: Vec::new(),
+            load_files: Vec::new(),
+            data_path_ports: Vec::new(),
             declared: Declared { file: source.whole().file, ..Declared::default() },
             used_parameters: SortedSet::new(),
             blocked_ports: Vec::new(),
@@ -77,7 +77,7 @@ impl<'a> Reader<'a> {
         {
             return;
         }
-        self.errors.push(ScenarioError { at, problem, help: help.into() });
+        self.errors.push(ScenarioError::new(at, problem, help.into()));
     }
 
     /// Adds an error about a value, which is then left out.
@@ -234,6 +234,7 @@ impl<'a> Reader<'a> {
             for (name, value) in self.sets.iter().filter(|(name, _)| text.contains(&format!("${{{name}}}"))) {
                 let separator = if error.help.is_empty() { "" } else { "; " };
                 error.help.push_str(&format!("{separator}the value comes from `--set {name}={value}`"));
+                error.names_values = true;
             }
         }
     }

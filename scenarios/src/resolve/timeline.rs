@@ -5,11 +5,11 @@ mod stack_files;
 
 use std::collections::BTreeMap;
 
-use sim_core::model::{Fault, CommandId, HostId, IdMap, Labels, ObjectId, Place, TrafficId};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedSet};
 use sim_core::model::command::{NetworkReference, ServiceCreate};
 use sim_core::model::setup::{ExistingObjects, HostSetup, Images, Origin, Stimulus, TimelineEntry, Traffic};
 use sim_core::model::template::{self, TemplateValues};
+use sim_core::model::{CommandId, Fault, HostId, IdMap, Labels, ObjectId, Place, TrafficId};
 use stacks::Client;
 
 use super::addresses::Addresses;

@@ -34,7 +34,8 @@ pub fn families(scenarios: &[Scenario]) -> Vec<Alike<'_>> {
             let (_, first) = family.scenarios[0];
             can_fork(first)
                 && can_fork(scenario)
-                && (&first.expectations, first.is_cut_short) == (&scenario.expectations, scenario.is_cut_short)
+                && (&first.expectations, first.is_cut_short)
+                    == (&scenario.expectations, scenario.is_cut_short)
                 && **other == cluster
         };
         match families.iter_mut().zip(&clusters).find(fits) {

@@ -18,7 +18,10 @@ use super::text;
 use crate::declared::Reason;
 use crate::expect::latency_key;
 use crate::words::{Words, words};
-use crate::{ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, ManagerCondition, NodeCondition, Replica, RequestCount, ServiceCondition, TaskCondition, TaskName, TrafficCondition};
+use crate::{
+    ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, ManagerCondition, NodeCondition,
+    Replica, RequestCount, ServiceCondition, TaskCondition, TaskName, TrafficCondition,
+};
 
 /// `running` counts what the managers believe, as `docker service ls` does.
 const RUNNING_TASKS: &str = "count-running";
@@ -112,7 +115,9 @@ pub(super) fn observe(expectation: &Expectation, context: &ConditionContext<'_>)
 fn observe_subject(expectation: &Expectation, context: &ConditionContext<'_>) -> Observation {
     let objects = context.objects;
     match &expectation.subject {
-        ExpectationSubject::Service { name, conditions } => observe_service(name, conditions, expectation, context),
+        ExpectationSubject::Service { name, conditions } => {
+            observe_service(name, conditions, expectation, context)
+        }
         ExpectationSubject::Node { host, number, conditions } => {
             let node = node(*host, *number, objects);
             combine(conditions.iter().map(|condition| check_node(condition, *host, node, context)))
@@ -121,9 +126,9 @@ fn observe_subject(expectation: &Expectation, context: &ConditionContext<'_>) ->
             None => Observation::missing(words!("seen-no-task"), words!("untested-fix-task")),
             Some(task) => combine(conditions.iter().map(|condition| check_task(condition, &task, context))),
         },
-        ExpectationSubject::Cluster { conditions } => combine(
-            conditions.iter().map(|condition| check_cluster(condition, context)),
-        ),
+        ExpectationSubject::Cluster { conditions } => {
+            combine(conditions.iter().map(|condition| check_cluster(condition, context)))
+        }
         ExpectationSubject::Command { commands, outcome, .. } => {
             let mut observation = observe_commands(commands, outcome, context);
             if !commands.iter().any(|command| context.begun.commands.contains(command)) {
@@ -135,7 +140,11 @@ fn observe_subject(expectation: &Expectation, context: &ConditionContext<'_>) ->
         ExpectationSubject::Traffic { traffic, over, conditions, .. } => {
             let tally = context.tally(*traffic);
             let counts = over.map_or(*tally.total(), |(from, to)| tally.between(from, to));
-            combine(conditions.iter().map(|condition| check_traffic(condition, &counts, tally, expectation, context)))
+            combine(
+                conditions
+                    .iter()
+                    .map(|condition| check_traffic(condition, &counts, tally, expectation, context)),
+            )
         }
     }
 }
@@ -190,8 +199,10 @@ fn check_service(
         ServiceCondition::Data(condition) => {
             let (holds, seen) = super::data::check(*condition, name, alive() > 0, context.view);
             let is_unknown = context.view.volumes().state_of(name).is_none();
-            let reason = is_unknown.then(|| Reason::new(words!("untested-no-data", name), words!("untested-fix-data")));
-            Check::property(holds, words!("property-data"), || condition.word().to_owned(), seen).without_evidence(reason)
+            let reason = is_unknown
+                .then(|| Reason::new(words!("untested-no-data", name), words!("untested-fix-data")));
+            Check::property(holds, words!("property-data"), || condition.word().to_owned(), seen)
+                .without_evidence(reason)
         }
         ServiceCondition::Objective(objective) => objectives::check(objective, expectation, context),
         ServiceCondition::Running(bounds) => Check::count(*bounds, RUNNING_TASKS, counts().running),
@@ -254,7 +265,9 @@ fn check_node(
             Check::equal("property-status", *wanted, node.map(|(_, entry)| entry.state), text::status)
                 .without_evidence(reason)
         }
-        (NodeCondition::Alive(bounds), _) => Check::count(*bounds, LIVE_TASKS, context.objects.alive_on_host(host)),
+        (NodeCondition::Alive(bounds), _) => {
+            Check::count(*bounds, LIVE_TASKS, context.objects.alive_on_host(host))
+        }
         (_, None) => Check::missing(words!("seen-no-node"), words!("untested-fix-node")),
         (NodeCondition::Availability(wanted), Some((_, entry))) => {
             Check::equal("property-availability", wanted.name(), entry.availability.name(), pretty)
@@ -334,10 +347,20 @@ fn check_cluster(condition: &ClusterCondition, context: &ConditionContext<'_>) -
     }
 }
 
-fn check_traffic(condition: &TrafficCondition, counts: &Counts, tally: &Tally, expectation: &Expectation, context: &ConditionContext<'_>) -> Check {
+fn check_traffic(
+    condition: &TrafficCondition,
+    counts: &Counts,
+    tally: &Tally,
+    expectation: &Expectation,
+    context: &ConditionContext<'_>,
+) -> Check {
     match condition {
-        TrafficCondition::Late(bounds) => Check::count(*bounds, "count-late", counts.late()).without_evidence(no_outcome(counts)),
-        TrafficCondition::Objective(objective) => objectives::check(objective, expectation, context).without_evidence(no_outcome(counts)),
+        TrafficCondition::Late(bounds) => {
+            Check::count(*bounds, "count-late", counts.late()).without_evidence(no_outcome(counts))
+        }
+        TrafficCondition::Objective(objective) => {
+            objectives::check(objective, expectation, context).without_evidence(no_outcome(counts))
+        }
         TrafficCondition::Count(count, bounds) => {
             let (noun, seen) = match count {
                 RequestCount::Sent => ("count-sent", counts.sent),

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use reports::analysis::sites::Site;
 use reports::wording::time::time_as_written;
-use sim_core::kernel::{Ratio, SortIndirect, Ppm, SimDuration, SimTime};
+use sim_core::kernel::{Ppm, Ratio, SimDuration, SimTime, SortIndirect};
 use sim_core::metrics::impact::{ServiceImpact, is_from_users};
 use sim_core::model::{ObjectId, TrafficId};
 
@@ -243,7 +243,8 @@ fn requires_harm(conditions: &[TrafficCondition], expectation: &Expectation) -> 
             )
         )
     };
-    let counts_late = |condition: &TrafficCondition| matches!(condition, TrafficCondition::Late(Bounds { min: 1.., .. }));
+    let counts_late =
+        |condition: &TrafficCondition| matches!(condition, TrafficCondition::Late(Bounds { min: 1.., .. }));
     conditions.iter().any(counts_failures)
         || conditions.iter().any(counts_late)
         || expectation.objectives().any(Objective::requires_harm)
@@ -254,7 +255,9 @@ fn only_limits_some_harm(conditions: &[TrafficCondition], expectation: &Expectat
     let is_limit = |condition: &TrafficCondition| {
         matches!(
             condition,
-            TrafficCondition::Count(RequestCount::FailedBy(_) | RequestCount::Retries, Bounds { min: 0, .. }) | TrafficCondition::Late(_) | TrafficCondition::Objective(_)
+            TrafficCondition::Count(RequestCount::FailedBy(_) | RequestCount::Retries, Bounds { min: 0, .. })
+                | TrafficCondition::Late(_)
+                | TrafficCondition::Objective(_)
         )
     };
     conditions.iter().all(is_limit) && !expectation.objectives().any(Objective::requires_harm)

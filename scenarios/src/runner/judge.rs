@@ -3,8 +3,8 @@ use std::sync::Arc;
 
 use reports::analysis::controllers::ControllerLog;
 use reports::analysis::untested::{Untested, UntestedKind};
-use reports::wording::time::time_as_written;
 use reports::locale::Locale;
+use reports::wording::time::time_as_written;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::details::ErrorKind;
 use sim_core::model::{CommandId, ContainerEvent, Fact, FactRecord, TaskId, TrafficId};
@@ -209,7 +209,7 @@ impl Judge {
             judgements.push(Judgement { at, expected, seen: seen.say(locale), because, verdict });
         }
         gaps.extend(not_reached(&judgements, until));
-        gaps.extend(untested::controllers::gaps(&scenario.setup, controllers));
+        gaps.extend(untested::controllers::gaps(&scenario.controllers, controllers));
         let untested = self.usage.map(|usage| usage.list(gaps, scenario, simulation, objects, locale));
         (judgements, untested.unwrap_or_default())
     }

@@ -9,8 +9,8 @@ use std::sync::Arc;
 
 use reports::analysis::latency_sources::has_latency_history;
 use reports::locale::Locale;
-use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::model::setup::{Exchange, ShellSession};
 use sim_core::model::{HostId, Setup};
 use stacks::Client;

@@ -336,7 +336,6 @@ impl Watcher for JudgingWatcher<'_> {
         self.observer.fact(record, recorder.objects());
     }
 
-
     fn instant_over(&mut self, time: SimTime, client_ended: bool, recorder: &Recorder, view: View<'_>) {
         if client_ended {
             self.judge.client_ended();

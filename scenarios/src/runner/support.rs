@@ -5,10 +5,10 @@
 use std::ops::Range;
 
 use reports::analysis::sites::Site;
-use sim_core::traffic::tally::{ByLoss, SamplingError};
-use sim_core::kernel::{Ratio, Ppm, SimDuration, SimTime};
+use sim_core::kernel::{Ppm, Ratio, SimDuration, SimTime};
 use sim_core::model::TrafficId;
 use sim_core::traffic::Counts;
+use sim_core::traffic::tally::{ByLoss, SamplingError};
 
 use super::condition::ConditionContext;
 use super::condition::objectives::{find_impact, period, site_meter, site_of, source_of};
@@ -123,8 +123,12 @@ fn of_condition(condition: &TrafficCondition, counts: &Counts) -> Option<Target>
             RequestCount::Answered if bounds.min > 0 => failed(counts.answered.saturating_sub(bounds.min)),
             RequestCount::Answered | RequestCount::Sent | RequestCount::Retries | RequestCount::Tasks => None,
         },
-        TrafficCondition::Late(bounds) => Some(Target::Losses { kinds: LATE, room: bounds.max.saturating_sub(counts.late()) }),
-        TrafficCondition::Latency { percent, max, .. } => Some(Target::Latency { permille: 10 * u64::from(*percent), max: *max }),
+        TrafficCondition::Late(bounds) => {
+            Some(Target::Losses { kinds: LATE, room: bounds.max.saturating_sub(counts.late()) })
+        }
+        TrafficCondition::Latency { percent, max, .. } => {
+            Some(Target::Latency { permille: 10 * u64::from(*percent), max: *max })
+        }
         TrafficCondition::Objective(Objective::Latency(permille, allowed)) => {
             Some(Target::Latency { permille: u64::from(*permille), max: *allowed.end() })
         }
@@ -140,7 +144,6 @@ fn of_condition(condition: &TrafficCondition, counts: &Counts) -> Option<Target>
         }
     }
 }
-
 
 fn counts(source: TrafficId, period: &Range<SimTime>, context: &ConditionContext<'_>) -> Counts {
     context.tally(source).between(period.start, period.end)

@@ -10,7 +10,11 @@ use sim_core::model::{FailureCause, HostId, NodeState, UpdateState};
 use crate::expect::latency_key;
 use crate::expect::objective::ANY_SHARE;
 use crate::words::{Words, words};
-use crate::{Bounds, ClusterCondition, CommandOutcome, ContainerCount, Expectation, ExpectationSubject, ManagerCondition, NodeCondition, Objective, Replica, ServiceCondition, TaskCondition, TrafficCondition, When};
+use crate::{
+    Bounds, ClusterCondition, CommandOutcome, ContainerCount, Expectation, ExpectationSubject,
+    ManagerCondition, NodeCondition, Objective, Replica, ServiceCondition, TaskCondition, TrafficCondition,
+    When,
+};
 
 /// `at 29s, service web: running 6`
 pub(super) fn expectation(expectation: &Expectation, names: &Names) -> Words {

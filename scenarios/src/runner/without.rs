@@ -1,10 +1,10 @@
 //! Runs of a scenario without some possible causes of its harm. Each is forked from just before the first of them.
 use sim_core::Recording;
-use sim_core::metrics::time_series::SeriesOptions;
-use sim_core::record::counterfactuals::Omission;
+use sim_core::kernel::{SimTime, SortIndirect};
 use sim_core::metrics::counterfactual::Omitted;
-use sim_core::kernel::{SortIndirect, SimTime};
+use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::record::Keep;
+use sim_core::record::counterfactuals::Omission;
 
 use super::further::{Purpose, start};
 use super::progress::RunState;

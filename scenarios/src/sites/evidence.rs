@@ -8,7 +8,9 @@ use super::dependencies::Dependencies;
 use super::hints::SiteHints;
 use super::roles::{is_admin_tool, is_interface_of, is_monitoring};
 use crate::calls::{self, Call, Directory};
-use crate::profile::names::{has_socket, is_chore, is_front, is_published, is_store, name_in_stack, stack_of};
+use crate::profile::names::{
+    has_socket, is_chore, is_front, is_published, is_store, name_in_stack, stack_of,
+};
 use crate::profile::runs_once;
 
 /// The dependencies among `services`, for sites whose needs are not known yet.

@@ -1,7 +1,7 @@
 //! Who sends requests to the services of a stack: users, to published ports and through the proxies that labels name, and
 //! the services that name them.
 use reports::analysis::sites::key_in_stack;
-use sim_core::kernel::{SortIndirect, SimDuration, SortedSet};
+use sim_core::kernel::{SimDuration, SortIndirect, SortedSet};
 use sim_core::model::command::{STACK_LABEL, ServiceCreate};
 use sim_core::model::setup::{ProxyKind, ProxySetup, RequestUrl};
 use sim_core::model::{PortConfig, PublishMode, ServiceSpec, Setup, TransportProtocol};

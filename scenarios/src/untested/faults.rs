@@ -5,10 +5,10 @@ use std::mem::discriminant;
 
 use reports::analysis::untested::UntestedKind;
 use reports::wording::fault_groups::no_effect;
-use sim_core::model::setup::tagged;
-use sim_core::model::{AppliedFault, Fault, NoEffect};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::image::ImageReference;
+use sim_core::model::setup::tagged;
+use sim_core::model::{AppliedFault, Fault, NoEffect};
 
 use super::{Finished, images};
 use crate::declared::{Gap, Reason};
@@ -39,13 +39,7 @@ impl<'a> Applied<'a> {
     }
 
     /// Adds one occurrence of an entry to its outcome.
-    fn attribute(
-        &mut self,
-        time: SimTime,
-        faults: &[Fault],
-        outcome: &mut Outcome<'a>,
-        run: &Finished<'_>,
-    ) {
+    fn attribute(&mut self, time: SimTime, faults: &[Fault], outcome: &mut Outcome<'a>, run: &Finished<'_>) {
         let is_of_leader = leader::is_target(faults);
         let candidates = self.0.entry(time).or_default();
         for fault in faults {

@@ -1,8 +1,8 @@
 //! Entries of `images` that no container has used.
 use reports::analysis::untested::UntestedKind;
-use sim_core::model::setup::by_image::{find_by_image, has_image_key, image_key};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::HostId;
+use sim_core::model::setup::by_image::{find_by_image, has_image_key, image_key};
 use sim_core::model::setup::image_name;
 
 use super::Finished;

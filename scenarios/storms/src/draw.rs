@@ -1,5 +1,5 @@
 //! Draws the plan of a storm from a seed.
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, Stream};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, Stream};
 
 use super::plan::StormPlan;
 use super::{application, fault_generator, programs, scheduling};

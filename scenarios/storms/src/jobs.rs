@@ -1,7 +1,7 @@
 //! Generates work for the jobs orchestrator: jobs that fail, lose their nodes, and run again before they are done.
 //!
 //! Their programs are shell scripts, whose ends the engine knows, so they need no entries in `images`.
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, Stream};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, Stream};
 
 use super::application::command;
 use super::fault_generator::FaultGenerator;

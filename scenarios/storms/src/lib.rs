@@ -41,7 +41,6 @@ pub use self::plan::{CONVERGENCE_BOUND, StormPlan};
 use self::storm_observer::{StormObserver, no_node_accepts_tasks};
 pub use self::waiver::Waiver;
 
-
 /// A problem found by a storm.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {

@@ -2,7 +2,6 @@
 
 use scenarios::runner::RunObserver;
 use sim_core::View;
-use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Availability, Fact, FactRecord, HostId, Loss, NodeId, NodeState, SessionEvent};
@@ -119,8 +118,8 @@ impl RunObserver for StormObserver {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use scenarios::runner::progress::ScenarioRun;
     use scenarios::runner::RunOptions;
+    use scenarios::runner::progress::ScenarioRun;
     use scenarios::{Scenario, ScenarioOptions};
 
     /// The engine of the only worker is down for this time; the manager accepts no tasks.

@@ -1,6 +1,6 @@
 //! Adds outages of whole zones to a storm. They have their own random stream, so its other steps stay as they are.
 use scenarios::{Scenario, ScenarioOptions, zones};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, Stream};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, Stream};
 
 use super::around::{FaultKind, PlannedStep, StepKind, Target};
 use super::fault_generator::FaultGenerator;

@@ -114,7 +114,7 @@ fn requests_meet_the_cluster_as_it_is() -> Result<(), Box<dyn Error>> {
 fn copies_continue_like_the_original() {
     let mut swarm = shop();
     swarm.run_for(secs(3));
-    let (snapshot, mut other) = (swarm.snapshot(), swarm.fork());
+    let (snapshot, mut other) = (swarm.fork(), swarm.fork());
     other.crash("worker-1");
     let hashes = [swarm, snapshot.fork()].map(|mut copy| {
         copy.run_for(secs(60));

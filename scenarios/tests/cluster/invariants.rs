@@ -58,7 +58,7 @@ fn a_failure_panics_in_every_call_that_lets_time_pass() {
         },
     ];
     for call in calls {
-        let message = panic_message(|| call(&mut doomed().snapshot().fork()));
+        let message = panic_message(|| call(&mut doomed().fork()));
         assert!(message.starts_with("invariant `no node is down` does not hold at "), "{message}");
     }
 }

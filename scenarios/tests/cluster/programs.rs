@@ -29,7 +29,7 @@ fn only_the_container_tells_a_kill_for_memory_from_another_one() -> Played {
         ))?;
     }
     swarm.run_for(secs(5));
-    swarm.try_kill_task("other.1")?;
+    swarm.kill_task("other.1");
     swarm.run_for(secs(5));
     assert_eq!(state(&swarm, "large.1"), (Some(137), true));
     assert_eq!(state(&swarm, "parent.1"), (None, true));
@@ -46,7 +46,8 @@ fn a_slow_leak_is_killed_when_it_crosses_the_limit() -> Played {
     swarm.docker("service create -d --name leak --limit-memory 150m leak")?;
     swarm.run_for(secs(3_700));
     let recording = swarm.recording();
-    let [record] = recording.extended_facts() else { panic!("{:?}", recording.extended_facts()) };
+    let details: Vec<_> = recording.details().collect();
+    let [record] = details[..] else { panic!("{details:?}") };
     assert!(matches!(record.fact, Fact::OutOfMemory(kill) if kill.scope == OomScope::Container));
     assert_eq!(record.time.as_nanos() / 1_000_000_000, 3_600);
     Ok(())
@@ -66,7 +67,7 @@ fn a_name_on_another_node_needs_gossip() -> Played {
         swarm.docker("service create -d --name web --network back --constraint node.role==worker --restart-condition none web")?;
         // Behind the block, the task first waits 10 s for the bulk sync of its network.
         swarm.run_for(secs(15));
-        assert_eq!(swarm.try_tasks("web")?[0].state, expected);
+        assert_eq!(swarm.tasks("web")[0].state, expected);
     }
     Ok(())
 }

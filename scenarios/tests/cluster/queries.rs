@@ -14,16 +14,12 @@ fn shop(builder: scenarios::cluster::ClusterBuilder) -> Cluster {
 
 #[test]
 fn an_unknown_name_is_an_error_that_suggests_the_known_one() {
-    let mut swarm = shop(Cluster::builder());
+    let swarm = shop(Cluster::builder());
     let hash = swarm.simulation().trace_hash();
     let errors = [
         (swarm.try_why("wbe").err(), "web"),
         (swarm.try_service("wbe").err(), "web"),
-        (swarm.try_tasks("wbe").err(), "web"),
-        (swarm.try_node("worker1").err(), "worker-1"),
-        (swarm.try_backends("worker1", 8080).err(), "worker-1"),
         (swarm.explain("wbe.2").err(), "web.2"),
-        (swarm.try_kill_task("wbe.2").err(), "web.2"),
     ];
     for (error, meant) in errors {
         let error = error.expect("the name is unknown");
@@ -34,29 +30,18 @@ fn an_unknown_name_is_an_error_that_suggests_the_known_one() {
 }
 
 #[test]
-#[expect(deprecated, reason = "the released method must go on working")]
-fn the_released_why_still_answers_with_text() -> Played {
-    let swarm = shop(Cluster::builder());
-    assert!(
-        swarm.why("wbe").to_string().starts_with("nothing is named `wbe` in the run: did you mean `web`?")
-    );
-    assert_eq!(swarm.why("web").to_string(), swarm.try_why("web")?.to_string());
-    Ok(())
-}
-
-#[test]
 fn known_names_get_answers_while_a_manager_runs() -> Played {
     let mut swarm = shop(Cluster::builder());
     assert_eq!(swarm.try_service("web")?.running(), 2);
-    assert_eq!((swarm.try_tasks("web")?.len(), swarm.try_backends("worker-1", 8080)?.len()), (2, 2));
-    assert_eq!(swarm.try_node("worker-1")?, Some(NodeState::Ready));
+    assert_eq!((swarm.tasks("web").len(), swarm.backends("worker-1", 8080).len()), (2, 2));
+    assert_eq!(swarm.node("worker-1"), Some(NodeState::Ready));
     assert!(swarm.explain("web.1")?.starts_with("If it were placed now: web.1 at 10"));
-    swarm.try_kill_task("web.1")?;
+    swarm.kill_task("web.1");
     swarm.run_for(secs(1));
     assert_eq!(swarm.service("web").running(), 1);
     swarm.crash("manager-1");
-    assert_eq!(swarm.try_tasks("web"), Err(QueryError::NoManager));
-    assert_eq!(swarm.try_node("worker-1"), Err(QueryError::NoManager));
+    assert_eq!(swarm.tasks("web"), []);
+    assert_eq!(swarm.node("worker-1"), None);
     assert_eq!(swarm.explain("web.2"), Err(QueryError::NoDecision("web.2".to_owned())));
     Ok(())
 }
@@ -88,4 +73,27 @@ cluster:
         "web has at most 3 replicas"
     );
     Ok(())
+}
+
+#[test]
+fn a_task_on_a_crashed_host_is_listed_as_running_but_is_not_alive() {
+    let mut swarm = shop(Cluster::builder());
+    let on_worker = |swarm: &Cluster| {
+        let mut tasks = swarm.tasks("web").into_iter();
+        tasks.find(|task| task.host.as_deref() == Some("worker-1")).expect("the replicas are spread")
+    };
+    let before = on_worker(&swarm);
+    assert!(before.is_alive);
+
+    swarm.crash("worker-1");
+    swarm.run_for(secs(1));
+    let lost = on_worker(&swarm);
+    assert_eq!((lost.id, lost.state, lost.is_alive), (before.id, sim_core::model::TaskState::Running, false));
+
+    // Its replacement has the same name, and another id.
+    swarm.run_for(secs(60));
+    let tasks = swarm.tasks("web");
+    let replacement =
+        tasks.iter().find(|task| task.name == lost.name && task.is_alive).expect("it is replaced");
+    assert_ne!(replacement.id, lost.id);
 }

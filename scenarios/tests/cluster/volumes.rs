@@ -20,11 +20,5 @@ fn a_renamed_volume_is_another_copy() {
     assert_eq!(cluster.volumes().state_of("db"), Some(DataState::Empty));
     let [note] = cluster.volumes().notes() else { panic!("{:?}", cluster.volumes().notes()) };
     assert!(matches!(&note.fact.event, DataEvent::Empty { left } if left.exists && left.copy == first));
-    assert!(cluster.recording().extended_facts().is_empty());
-}
-
-#[test]
-fn a_volume_command_has_no_released_type() {
-    let error = Cluster::builder().start().parse_command("volume ls", None).expect_err("it is extended");
-    assert!(error.to_string().contains("volume ls"), "{error}");
+    assert_eq!(cluster.recording().details().count(), 0);
 }

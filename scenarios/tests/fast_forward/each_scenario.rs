@@ -6,9 +6,9 @@ use std::fs;
 
 use scenarios::runner::{RunObserver, RunOptions, run};
 use scenarios::{Scenario, ScenarioOptions};
+use sim_core::kernel::SimDuration;
 use sim_core::metrics::impact::RequestOutcomes;
 use sim_core::metrics::time_series::SeriesOptions;
-use sim_core::kernel::SimDuration;
 use sim_core::model::{ObjectId, TrafficId};
 use stacks::Client;
 

@@ -1,7 +1,7 @@
 //! A YAML file that can be changed and written again. Each value remembers its first line.
+use scenarios::parse::tree;
 use scenarios::source::SourceText;
 use scenarios::yaml::{YamlNode, YamlValue};
-use scenarios::parse::tree;
 use serde_json::Value;
 
 #[derive(Clone, Debug, Default)]

@@ -2,9 +2,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use scenarios::runner::RunOutcome;
-use sim_core::model::{Fault, ContainerEvent, Fact, FactRecord, HostId, NodeState, ServiceId, ServiceMode, Subject, TaskState};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::{Label, METRICS, Measurement, keys};
+use sim_core::model::{
+    ContainerEvent, Fact, FactRecord, Fault, HostId, NodeState, ServiceId, ServiceMode, Subject, TaskState,
+};
 
 use super::trace::{TaskAt, Trace, event};
 
@@ -95,8 +97,7 @@ fn check_data(found: &Measurement, recording: &sim_core::Recording, context: &st
         _ => matches!(event, DataEvent::Empty { .. } | DataEvent::Older { .. } | DataEvent::Foreign { .. }),
     };
     let traced = recording
-        .extended_facts()
-        .iter()
+        .details()
         .filter_map(|record| if let Fact::Data(fact) = &record.fact { Some(fact) } else { None });
     let noted = recording.volumes().notes().iter().filter(|note| note.certainty == DataCertainty::Likely);
     let facts = traced.chain(noted.map(|note| &note.fact)).filter(|fact| counts(&fact.event));
@@ -293,11 +294,10 @@ fn incident(task: &TaskAt<'_>, now: SimTime, trace: &Trace<'_>) -> Option<(Optio
     let origin = trace.fault_behind(last).filter(|(record, _)| record.id > started.id);
     let fault = origin.and_then(|(record, fault)| {
         let is_damage = |earlier: &&FactRecord| {
-            trace.recording.earlier.fact.fault().is_some_and(|damage| {
+            earlier.fact.fault().is_some_and(|damage| {
                 !damage.is_repair()
                     && !matches!(damage, Fault::Readdress { .. })
-                    && matches!(damage, Fault::DiskFull { .. })
-                        == matches!(fault, Fault::FreeDisk { .. })
+                    && matches!(damage, Fault::DiskFull { .. }) == matches!(fault, Fault::FreeDisk { .. })
                     && damage.hosts().iter().any(|host| fault.hosts().contains(host))
             })
         };
@@ -316,7 +316,7 @@ fn incident(task: &TaskAt<'_>, now: SimTime, trace: &Trace<'_>) -> Option<(Optio
         }
     });
     // A fault of another host only decides when a task stops that was given up with its node.
-    let hosts = fault.and_then(|fault| trace.recording.fault.fact.fault()).map_or(&[][..], Fault::hosts);
+    let hosts = fault.and_then(|fault| fault.fact.fault()).map_or(&[][..], Fault::hosts);
     let is_late = task.had(ContainerEvent::StopSignal) && !hosts.is_empty() && !hosts.contains(&host);
     let gives_up = |record: &&FactRecord| {
         is_late

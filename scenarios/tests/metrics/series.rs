@@ -4,16 +4,16 @@ use std::sync::Arc;
 
 use proptest::prelude::*;
 use scenarios::runner::{self, RunOptions, RunOutcome};
-use storms::StormPlan;
 use scenarios::{Cluster, Scenario, library};
 use sim_core::Recording;
-use sim_core::traffic::{LatencyHistogram, Counts};
-use sim_core::metrics::time_series::{SeriesOptions, TimeSeries};
-use sim_core::metrics::impact::WHOLE_RUN;
 use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::metrics::impact::WHOLE_RUN;
 use sim_core::metrics::keys;
+use sim_core::metrics::time_series::{SeriesOptions, TimeSeries};
 use sim_core::model::{Fact, FailureCause, HostId, ObjectId, TaskState, TrafficId};
 use sim_core::record::Keep;
+use sim_core::traffic::{Counts, LatencyHistogram};
+use storms::StormPlan;
 
 use super::{parse, run};
 

@@ -2,11 +2,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use sim_core::Recording;
-use sim_core::model::{AppliedFault, Fault, Availability, ContainerEvent, Fact, FactRecord, HostId, NeedFact, NodeId, NodeState, ServiceId, ServiceMode, ServiceSpec, Subject, TaskId, TaskState};
-use sim_core::metrics::conditions::Conditions;
 use sim_core::kernel::SimTime;
+use sim_core::metrics::conditions::Conditions;
 use sim_core::model::setup::Setup;
 use sim_core::model::spec::RestartCondition;
+use sim_core::model::{
+    AppliedFault, Availability, ContainerEvent, Fact, FactRecord, Fault, HostId, NeedFact, NodeId, NodeState,
+    ServiceId, ServiceMode, ServiceSpec, Subject, TaskId, TaskState,
+};
 use sim_core::record::Existence;
 
 pub struct Trace<'a> {
@@ -80,9 +83,9 @@ impl<'a> Trace<'a> {
             return Some(started);
         }
         let mut later = self.recording.details().filter(|record| record.time >= started);
-        let met = later.find(|record| {
-            matches!(&record.fact, Fact::Need(event @ NeedFact::Met { .. }) if event.task() == task)
-        });
+        let met = later.find(
+            |record| matches!(&record.fact, Fact::Need(event @ NeedFact::Met { .. }) if event.task() == task),
+        );
         met.map(|record| record.time)
     }
 
@@ -243,6 +246,6 @@ impl<'a> Trace<'a> {
 
     /// The nearest fault among the causes of a fact.
     pub fn fault_behind(&self, record: &FactRecord) -> Option<(&'a FactRecord, &'a Fault)> {
-        self.recording.causes(record.id).find_map(|cause| Some((cause, self.recording.cause.fact.fault()?)))
+        self.recording.causes(record.id).find_map(|cause| Some((cause, cause.fact.fault()?)))
     }
 }

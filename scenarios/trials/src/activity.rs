@@ -3,10 +3,10 @@ use std::cell::OnceCell;
 
 use scenarios::Cluster;
 use sim_core::Store;
+use sim_core::kernel::{SimDuration, SortIndirect, SortedMap, SortedSet};
 use sim_core::metrics::Readiness;
-use sim_core::record::restart_loops::RestartLoop;
-use sim_core::kernel::{SortIndirect, SimDuration, SortedMap, SortedSet};
 use sim_core::model::{NodeState, Service, ServiceId, ServiceMode, TaskId, TaskState, UpdateState};
+use sim_core::record::restart_loops::RestartLoop;
 
 use crate::specs::restart_delay;
 

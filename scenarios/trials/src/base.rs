@@ -4,8 +4,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use scenarios::Cluster;
 use scenarios::cluster::{Requests, millis, secs};
-use sim_core::model::initial_state::InitialState;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
+use sim_core::model::initial_state::InitialState;
 use sim_core::model::{Setup, TaskState};
 use sim_core::record::Keep;
 
@@ -19,8 +19,8 @@ const CONTROL_MARGIN: SimDuration = secs(30);
 #[must_use]
 pub fn start_cluster(setup: Arc<Setup>, seed: u64, keep: Keep) -> Cluster {
     let mut tasks = setup.initial.existing.services.iter().flat_map(|service| &service.tasks);
-    let is_unfinished = tasks.any(|task| task.state < TaskState::Running)
-        || setup.initial_state != InitialState::default();
+    let is_unfinished =
+        tasks.any(|task| task.state < TaskState::Running) || setup.initial_state != InitialState::default();
     let mut cluster = Cluster::new(setup, seed, keep);
     cluster.omit_learned_backends();
     if is_unfinished {

@@ -4,9 +4,9 @@
 use std::ops::Range;
 
 use sim_core::DataNote;
+use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::metrics::history::ReplicaCounts;
 use sim_core::metrics::obstacles::{Breakdown, ObstacleTime};
-use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::record::Recording;
 
 use crate::goal::STABLE_PERIOD;

@@ -14,14 +14,13 @@ mod specs;
 mod trial;
 mod wait;
 
-
-    pub use self::action::Action;
-    pub use self::activity::{is_under_way, serving_replicas};
-    pub use self::base::{Base, start_cluster, through_nodes};
-    pub use self::goal::{DELAY_MAX, Goal, STABLE_PERIOD, Unsettled};
-    pub use self::impact::{Impact, Recovery, impacts, remaining_obstacles, whole_seconds};
-    pub use self::patience::{BAD_NODES_MAX, LONG_PATIENCE, PATIENCE};
-    pub use self::progress::Progress;
-    pub use self::specs::{profiles, restart_delay, restart_policy, stop_grace_period, time_to_fail_check};
-    pub use self::trial::{Trial, Users};
-    pub use self::wait::{FINAL_WINDOW, Settled, bring_up};
+pub use self::action::Action;
+pub use self::activity::{is_under_way, serving_replicas};
+pub use self::base::{Base, start_cluster, through_nodes};
+pub use self::goal::{DELAY_MAX, Goal, STABLE_PERIOD, Unsettled};
+pub use self::impact::{Impact, Recovery, impacts, remaining_obstacles, whole_seconds};
+pub use self::patience::{BAD_NODES_MAX, LONG_PATIENCE, PATIENCE};
+pub use self::progress::Progress;
+pub use self::specs::{profiles, restart_delay, restart_policy, stop_grace_period, time_to_fail_check};
+pub use self::trial::{Trial, Users};
+pub use self::wait::{FINAL_WINDOW, Settled, bring_up};

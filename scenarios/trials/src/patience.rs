@@ -1,8 +1,8 @@
 //! How long a trial waits for what an idle cluster may still do.
 use scenarios::cluster::secs;
 use sim_core::Store;
-use sim_core::manager::scheduler::failures::MAX_FAILURES;
 use sim_core::kernel::SimDuration;
+use sim_core::manager::scheduler::failures::MAX_FAILURES;
 use sim_core::model::{HostId, Service, constraint};
 
 use crate::activity::is_updating;

@@ -1,8 +1,8 @@
 //! The times in the spec of a service and in the profile of its image, on which the length of a trial depends.
 use scenarios::cluster::secs;
-use sim_core::model::setup::by_image::find_by_image;
 use sim_core::kernel::SimDuration;
 use sim_core::model::setup::ImageProfile;
+use sim_core::model::setup::by_image::find_by_image;
 use sim_core::model::spec::{DEFAULT_RESTART_DELAY, HealthConfig};
 use sim_core::model::{ContainerSpec, RestartCondition, RestartPolicy, ServiceSpec, Setup, TaskSpec};
 

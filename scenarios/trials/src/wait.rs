@@ -3,12 +3,12 @@
 //! A trial goes on while the cluster is busy: a leader has to be elected, a node has to come back, tasks start or stop, an update makes
 //! progress, or a program is about to listen. Once it is calm, the trial ends as soon as all services have reached the goal and all
 //! users get answers. Otherwise it is [patient](crate::patience) for as long as anything could still change that.
+use reports::progress::{self, Unit};
 use scenarios::Cluster;
 use scenarios::cluster::secs;
-use reports::progress::{self, Unit};
 use sim_core::Store;
-use sim_core::metrics::Readiness;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
+use sim_core::metrics::Readiness;
 use sim_core::model::{DataEvent, NodeRole, NodeState, Service, ServiceId, TrafficId};
 
 use crate::activity::{Outlook, Work, is_updating, newest_task};

@@ -26,6 +26,5 @@ pub use fact::{Fact, FactRecord};
 pub use setup::Setup;
 pub use store::{NodeId, PodId, SetId, Store, WorkloadId};
 
-
 /// The version whose rules are simulated.
 pub const VERSION: &str = "1.34";

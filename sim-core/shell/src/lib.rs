@@ -10,12 +10,11 @@ mod parser;
 mod state;
 mod syntax;
 
-
-    pub use self::host::{Host, MISUSE, Outcome, PathKind, Problem, Round, Stop, Work};
-    pub use self::interpreter::arithmetic::apply;
-    pub use self::interpreter::builtins::{BUILTINS, UTILITIES};
-    pub use self::interpreter::{call, captured, evaluate, in_subshell, print, run, with_environment};
-    pub use self::parser::outline::{Call, file_name, is_shell, outline, outline_of_check, script_at};
-    pub use self::parser::{DEPTH_MAX, LENGTH_MAX, SplitError, SyntaxError, first_lines, parse, split};
-    pub use self::state::{Dialect, Execution, Scope, Stream};
-    pub use self::syntax::{Script, assignment};
+pub use self::host::{Host, MISUSE, Outcome, PathKind, Problem, Round, Stop, Work};
+pub use self::interpreter::arithmetic::apply;
+pub use self::interpreter::builtins::{BUILTINS, UTILITIES};
+pub use self::interpreter::{call, captured, evaluate, in_subshell, print, run, with_environment};
+pub use self::parser::outline::{Call, file_name, is_shell, outline, outline_of_check, script_at};
+pub use self::parser::{DEPTH_MAX, LENGTH_MAX, SplitError, SyntaxError, first_lines, parse, split};
+pub use self::state::{Dialect, Execution, Scope, Stream};
+pub use self::syntax::{Script, assignment};

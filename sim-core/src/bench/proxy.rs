@@ -6,7 +6,10 @@ use std::sync::Arc;
 use crate::kernel::{SimDuration, SimTime, Streams};
 use crate::mesh::Target;
 use crate::model::setup::{ImageSetup, ProxySetup, Setup};
-use crate::model::{FactId, Failure, HostId, Network, NetworkId, NetworkSpec, ObjectId, ProxyFact, ProxyFailure, RequestsFailed, ServiceId, ServiceSpec, TaskId, TaskSpec, TaskState, TrafficId, TransportProtocol};
+use crate::model::{
+    FactId, Failure, HostId, Network, NetworkId, NetworkSpec, ObjectId, ProxyFact, ProxyFailure,
+    RequestsFailed, ServiceId, ServiceSpec, TaskId, TaskSpec, TaskState, TrafficId, TransportProtocol,
+};
 use crate::net::Link;
 use crate::protocol::{NetworkOrder, Program};
 use crate::proxy::{Address, ListedService, ListedTask, Owner, RunningProxy, Surroundings};
@@ -69,8 +72,7 @@ impl ProxyBench {
         service: &ServiceSpec,
         tasks: Vec<GivenTask>,
     ) -> Option<Self> {
-        let proxy =
-            (setup.proxy_of(&proxy.task.container.image)?.clone(), Arc::clone(&proxy.task));
+        let proxy = (setup.proxy_of(&proxy.task.container.image)?.clone(), Arc::clone(&proxy.task));
         let mut setup = setup.clone();
         setup.traffic = vec![setup.traffic.first()?.clone()];
         for (place, task) in tasks.iter().enumerate() {
@@ -98,8 +100,7 @@ impl ProxyBench {
         script.extend(requests_from.map(|at| (at, Happening::Traffic)));
         script.sort_by_key(|(at, _)| *at);
 
-        let mut traffic =
-            TrafficEngine::new(&crate::model::Arc::new(self.setup.clone()), &mut Streams::new(0));
+        let mut traffic = TrafficEngine::new(&Arc::new(self.setup.clone()), &mut Streams::new(0));
         let (proxy_task, (setup, spec)) = (TaskId::from_index(self.tasks.len()), &self.proxy);
         traffic.follow(SimTime::ZERO, HOST, FactId::START, &start(proxy_task, &spec.container.image));
         let proxy =

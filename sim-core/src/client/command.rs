@@ -21,12 +21,17 @@ use super::logs::ServiceLog;
 use super::plan::{Ask, ManagerState, OwnHost, asks};
 use super::{ClientError, DisplayContext, EngineError, engine};
 use crate::kernel::{SimTime, StateDigest};
-use crate::model::command::{ContainerCommand, DockerCommand, NetworkCommand, ServiceCommand, SwarmChange, SwarmCommand, VolumeCommand};
+use crate::model::command::{
+    ContainerCommand, DockerCommand, NetworkCommand, ServiceCommand, SwarmChange, SwarmCommand, VolumeCommand,
+};
 use crate::model::details::{CommandDetails, DockerError, ErrorKind, LogRecord, LogRemark, ObjectChange};
 use crate::model::image::ImageReference;
 use crate::model::standalone::{Bridge, LocalCommand};
 use crate::model::{ClusterSpec, NodeId};
-use crate::protocol::{ApiError, ApiRead, ApiRequest, ApiResponse, ApiWrite, EngineInfo, EngineNetworks, EngineResponse, LocalAnswer, ReadVersion};
+use crate::protocol::{
+    ApiError, ApiRead, ApiRequest, ApiResponse, ApiWrite, EngineInfo, EngineNetworks, EngineResponse,
+    LocalAnswer, ReadVersion,
+};
 
 /// The warning before the ingress network is removed, with the prompt and the user's answer.
 const INGRESS_WARNING: &str = "WARNING! Before removing the routing-mesh network, make sure all the nodes in your swarm run the same docker engine version. Otherwise, removal may not be effective and functionality of newly create ingress networks will be impaired.\nAre you sure you want to continue? [y/N] y\n";
@@ -144,11 +149,9 @@ impl CommandRun {
         }
     }
 
-
     fn docker(&self) -> Option<&DockerCommand> {
         self.command.as_deref()
     }
-
 
     /// The request to the swarm that has not been answered yet.
     pub(crate) fn request(&self) -> Option<&ApiRequest> {
@@ -292,7 +295,8 @@ impl CommandRun {
         let Some(ask @ Ask::Engine(_)) = self.asked.take() else { panic!("no request is open") };
         match answer {
             Ok(EngineResponse::Initialized(node)) => {
-                let Some(DockerCommand::Swarm(SwarmCommand::Init { change, settings, .. })) = self.docker() else {
+                let Some(DockerCommand::Swarm(SwarmCommand::Init { change, settings, .. })) = self.docker()
+                else {
                     unreachable!("{:?} does not create a swarm", self.command)
                 };
                 let write = match (settings, change.without_zeros()) {

@@ -9,11 +9,7 @@ use crate::model::command::{DockerCommand, StackCommand};
 use crate::model::setup::Ties;
 
 /// The command, with the services of a deployment shuffled if ties are seeded. All deployments of a run use one order.
-pub(crate) fn in_deploy_order(
-    command: &Arc<DockerCommand>,
-    setup: &Setup,
-    seed: u64,
-) -> Arc<DockerCommand> {
+pub(crate) fn in_deploy_order(command: &Arc<DockerCommand>, setup: &Setup, seed: u64) -> Arc<DockerCommand> {
     let mut command = Arc::clone(command);
     if setup.settings.ties == Ties::Seeded
         && matches!(*command, DockerCommand::Stack(StackCommand::Deploy(_)))

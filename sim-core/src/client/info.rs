@@ -9,7 +9,7 @@ use crate::kernel::SortIndirect;
 use crate::model::json::{Json, Object};
 use crate::model::setup::SwarmNetworking;
 use crate::model::version::ENGINE_VERSION;
-use crate::model::{Cluster, EngineDescription, ExternalCa, NodeDescription, ClusterSpec};
+use crate::model::{Cluster, ClusterSpec, EngineDescription, ExternalCa, NodeDescription};
 use crate::protocol::{EngineInfo, LocalState};
 
 /// Information from the manager: the swarm, and the numbers of its nodes and managers.
@@ -151,7 +151,9 @@ pub(super) fn cluster_json(cluster: &Cluster, networking: &SwarmNetworking, seed
         .set("NodeCertExpiry", spec.certificate_validity)
         .set_list("ExternalCAs", spec.external_cas.iter().map(external_ca))
         .set_unless_empty("ForceRotate", spec.force_rotate);
-    let task_defaults = spec.default_log_driver.clone()
+    let task_defaults = spec
+        .default_log_driver
+        .clone()
         .map_or(Object::map(), |driver| Object::new().set("LogDriver", driver_json(&driver)));
     let heartbeat_period = spec.short_heartbeat_period.unwrap_or(spec.heartbeat_period);
     let spec = Object::new()
@@ -165,7 +167,7 @@ pub(super) fn cluster_json(cluster: &Cluster, networking: &SwarmNetworking, seed
         .set("EncryptionConfig", Object::new().set("AutoLockManagers", spec.auto_lock));
     let json = meta(cluster.id.text(seed), cluster.meta)
         .set("Spec", spec)
-        .set("TLSInfo", authority_json(&spec.root))
+        .set("TLSInfo", authority_json(&cluster.spec.root))
         .set("RootRotationInProgress", false)
         .set("DataPathPort", u64::from(networking.port()));
     if networking.pools.is_empty() { json } else { with_pools(json, networking) }

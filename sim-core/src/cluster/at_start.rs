@@ -15,9 +15,12 @@ use crate::kernel::{Ppm, Shared, SimDuration, SimTime, SortedMap, SortedSet, Str
 use crate::manager::Manager;
 use crate::manager::bootstrap::{PREDEFINED_NETWORKS, ingress_network, predefined_network};
 use crate::manager::dispatcher::{HeartbeatAtStart, SessionAtStart};
-use crate::model::{Setup, self, AllocatedSubnet, FactId, HostId, IdMap, Network, NetworkAttachment, NetworkId, Node, NodeId, NodeRole, NodeSpec, NodeState, NodeStatus, ObjectId, Service, Subnet, Task, TaskState};
 use crate::model::initial_state::{InitialIngress, TaskFlag};
 use crate::model::setup::{HostSetup, InitialService, Start, SwarmPart};
+use crate::model::{
+    self, AllocatedSubnet, FactId, HostId, IdMap, Network, NetworkAttachment, NetworkId, Node, NodeId,
+    NodeRole, NodeSpec, NodeState, NodeStatus, ObjectId, Service, Setup, Subnet, Task, TaskState,
+};
 use crate::net::{Link, Net, Topology};
 use crate::node::{DockerClients, Identity, SwarmNode};
 use crate::protocol::{Component, Effects, Generations, ManagerSnapshot, Member, ReplyTo, Validity};
@@ -262,13 +265,7 @@ fn topology(setup: &Setup) -> Topology {
 }
 
 /// The store of a swarm with its initial services.
-fn store_at_start(
-    setup: &Setup,
-    members: &[HostId],
-    ready: bool,
-    seed: u64,
-    effects: &mut Effects,
-) -> Store {
+fn store_at_start(setup: &Setup, members: &[HostId], ready: bool, seed: u64, effects: &mut Effects) -> Store {
     let mut store = Store::default();
     let cluster = effects.ids.mint_cluster();
     let networking = &setup.networking;

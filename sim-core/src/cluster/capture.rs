@@ -2,7 +2,9 @@
 use super::{Power, SimulatedCluster, View};
 use crate::kernel::{Shared, SimTime};
 use crate::model::{Fault, HostId};
-use crate::protocol::capture::{Capture, HostCondition, HostState, LinkFaults, RpcCapture, Transfer, TransferOutcome};
+use crate::protocol::capture::{
+    Capture, HostCondition, HostState, LinkFaults, RpcCapture, Transfer, TransferOutcome,
+};
 use crate::protocol::{Effects, Envelope};
 
 impl SimulatedCluster {

@@ -110,7 +110,6 @@ impl FastForward {
         self.changes_at(now, false);
     }
 
-
     /// The time that was jumped over up to `now`.
     pub(super) fn skipped_until(&self, now: SimTime) -> SimDuration {
         self.skipped.saturating_sub(self.resumes.since(now))
@@ -161,7 +160,7 @@ impl SimulatedCluster {
         let until = self.setup.until;
         let stops: Vec<_> = stops.iter().copied().filter(|stop| *stop < until).chain([until]).collect();
         let mut times: Vec<_> =
-            self.setup.timeline.iter().map(|(time, _)| *time).chain(stops.iter().copied()).collect();
+            self.setup.timeline.iter().map(|entry| entry.at).chain(stops.iter().copied()).collect();
         times.sort_indirect();
         self.traffic.allow_bulk(times.into());
         let now = effects.now();

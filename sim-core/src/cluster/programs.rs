@@ -16,7 +16,7 @@ use self::start::StartProgress;
 use super::SimulatedCluster;
 use crate::kernel::queue::TimerId;
 use crate::kernel::{Shared, SimDuration, SimTime, SortedMap, SortedSet, StateDigest};
-use crate::model::{Setup, Absence, FactId, HostId, ServiceId, Task, TaskId};
+use crate::model::{Absence, FactId, HostId, ServiceId, Setup, Task, TaskId};
 use crate::protocol::{Effects, Event, NetworkOrder, ProgramTimer};
 use crate::worker::CheckSeries;
 

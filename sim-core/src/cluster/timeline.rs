@@ -2,9 +2,9 @@
 use std::sync::Arc;
 
 use super::SimulatedCluster;
-use crate::model::setup::{TimelineEntry, Traffic, Stimulus};
-use crate::model::{TrafficId, CommandId};
 use crate::kernel::SortedSet;
+use crate::model::setup::{Stimulus, TimelineEntry, Traffic};
+use crate::model::{CommandId, TrafficId};
 
 /// What a run leaves out of its timeline, to show what that has caused.
 #[derive(Clone, Debug, Default)]

@@ -6,7 +6,10 @@ use super::host_table::HostTable;
 use super::{Power, SimulatedCluster};
 use crate::kernel::{Shared, SimDuration, SimTime, SortedSet};
 use crate::mesh::{Refusal, Target};
-use crate::model::{BackendChange, BackendEvent, Fact, FactId, Failure, Fault, FaultLog, Heading, HostId, NetworkId, ProxyFact, SwarmPort, TaskId, TrafficId, TransportProtocol};
+use crate::model::{
+    BackendChange, BackendEvent, Fact, FactId, Failure, Fault, FaultLog, Heading, HostId, NetworkId,
+    ProxyFact, SwarmPort, TaskId, TrafficId, TransportProtocol,
+};
 use crate::net::{Link, Net};
 use crate::protocol::{Effects, Event, NetworkOrder};
 use crate::store::Store;

@@ -20,7 +20,10 @@ use crate::model::details::{CommandDetails, DetailsByCommand};
 use crate::model::hindrance::Hindrance;
 use crate::model::obstacle::RestartRefusal;
 use crate::model::setup::Setup;
-use crate::model::{CommandId, DockerCommand, Explanation, HostId, NodeId, ProxyProblem, ServiceId, Task, TaskId, TaskState, TrafficId, TransportProtocol};
+use crate::model::{
+    CommandId, DockerCommand, Explanation, HostId, NodeId, ProxyProblem, ServiceId, Task, TaskId, TaskState,
+    TrafficId, TransportProtocol,
+};
 use crate::policy::PolicyExplanation;
 use crate::protocol::capture::Capture;
 use crate::protocol::{Effects, LogId};

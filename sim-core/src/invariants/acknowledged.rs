@@ -9,7 +9,7 @@
 use super::Invariant;
 use crate::kernel::{SortedMap, SortedSet};
 use crate::manager::Manager;
-use crate::model::{CommandId, Fact, FactRecord, FactId, HostId, ServiceId};
+use crate::model::{CommandId, Fact, FactId, FactRecord, HostId, ServiceId};
 use crate::protocol::StoreEntry;
 use crate::raft::{EntryData, EntryId, RaftId, Role, Term};
 use crate::store::ObjectChange;

@@ -4,7 +4,9 @@
 use super::Invariant;
 use crate::cluster::SimulatedCluster;
 use crate::kernel::{SortedMap, SortedSet};
-use crate::model::{BackendEvent, ContainerEvent, Fact, FactRecord, FactId, Fault, HostId, NetworkId, TaskId};
+use crate::model::{
+    BackendEvent, ContainerEvent, Fact, FactId, FactRecord, Fault, HostId, NetworkId, TaskId,
+};
 
 /// How many disabled backends a sweep looks up in their load balancers.
 const SAMPLE: usize = 4;

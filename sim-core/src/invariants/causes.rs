@@ -8,7 +8,7 @@
 
 use super::Invariant;
 use crate::kernel::{SimTime, SortedSet};
-use crate::model::{Fact, FactRecord, FactId, Setup, TaskState};
+use crate::model::{Fact, FactId, FactRecord, Setup, TaskState};
 
 /// The earlier facts that the next one is compared with.
 #[derive(Clone, Debug)]
@@ -92,7 +92,9 @@ impl Invariant for CauseChains {
 fn origin(fact: &Fact) -> CauseOrigin {
     match fact {
         Fact::Start => CauseOrigin::Start,
-        Fact::Command { .. } | Fact::Traffic { .. } | Fact::Fault { .. } | Fact::Note { .. } => CauseOrigin::Outside,
+        Fact::Command { .. } | Fact::Traffic { .. } | Fact::Fault { .. } | Fact::Note { .. } => {
+            CauseOrigin::Outside
+        }
         _ if fact.is_detail() => CauseOrigin::SinceStart,
         Fact::RaftRole { .. }
         | Fact::Leadership { .. }

@@ -1,7 +1,9 @@
 //! Nothing is pulled on a host whose disk is full, and a manager whose log is torn does not lead.
 use super::Invariant;
 use crate::kernel::{SortedMap, SortedSet};
-use crate::model::{ContainerEvent, Fact, FactRecord, FactId, Fault, HostId, ManagerEvent, InfrastructureEvent};
+use crate::model::{
+    ContainerEvent, Fact, FactId, FactRecord, Fault, HostId, InfrastructureEvent, ManagerEvent,
+};
 
 /// Follows the faults of disks.
 #[derive(Clone, Debug, Default)]
@@ -27,7 +29,8 @@ impl Invariant for FullDisks {
                 return Err(format!("{host:?} leads with a torn log"));
             }
             // A manager that joins or creates a swarm has a new log.
-            Fact::Manager { host, event: ManagerEvent::Started } | Fact::Infrastructure(InfrastructureEvent::LogRepaired { host }) => {
+            Fact::Manager { host, event: ManagerEvent::Started }
+            | Fact::Infrastructure(InfrastructureEvent::LogRepaired { host }) => {
                 self.torn.remove(host);
             }
             Fact::Infrastructure(InfrastructureEvent::LogTorn { host, .. }) => {

@@ -2,7 +2,9 @@
 
 use super::Invariant;
 use crate::kernel::SortedSet;
-use crate::model::{ContainerEvent, Fact, FactRecord, NeedFact, NeedReaction, OomKill, OomScope, Setup, TaskId};
+use crate::model::{
+    ContainerEvent, Fact, FactRecord, NeedFact, NeedReaction, OomKill, OomScope, Setup, TaskId,
+};
 
 /// Follows the facts about needs and memory.
 #[derive(Clone, Debug, Default)]

@@ -8,8 +8,7 @@ pub(super) struct TaskStates;
 
 impl Invariant for TaskStates {
     fn after_fact(&mut self, record: &FactRecord) -> Result<(), String> {
-        let Fact::TaskState { task, from, to, .. } | Fact::TaskDesired { task, from, to } =
-            &record.fact
+        let (Fact::TaskState { task, from, to, .. } | Fact::TaskDesired { task, from, to }) = &record.fact
         else {
             return Ok(());
         };

@@ -12,7 +12,10 @@ use super::{MetricContext, ObjectIndex};
 use crate::kernel::{BitSet, SimTime, SortedSet};
 use crate::model::setup::by_image;
 use crate::model::spec::RestartCondition;
-use crate::model::{AppliedFault, Availability, ContainerEvent, Fact, FactRecord, FactId, HostId, IdMap, NeedFact, NodeId, NodeState, ServiceId, TaskId, TaskSpec, TaskState};
+use crate::model::{
+    AppliedFault, Availability, ContainerEvent, Fact, FactId, FactRecord, HostId, IdMap, NeedFact, NodeId,
+    NodeState, ServiceId, TaskId, TaskSpec, TaskState,
+};
 use crate::store::Store;
 use crate::worker::has_health_check;
 
@@ -345,7 +348,8 @@ impl AvailabilityTracker {
         let Some(task) = self.tasks.get_mut(id) else { return };
         let (now, is_new) = (record.time, record.fact != Fact::Start);
         let profile = objects.images.profile(&task.spec.container.image, host);
-        let waits = by_image(&objects.needs, &task.spec.container.image).is_some_and(|needs| !needs.start.is_empty());
+        let waits =
+            by_image(&objects.needs, &task.spec.container.image).is_some_and(|needs| !needs.start.is_empty());
         // A container that is started again is unmanaged, and no load balancer sends it requests.
         let is_unmanaged = std::mem::replace(&mut task.has_started, true);
         let listens_at = if waits { SimTime::FAR_FUTURE } else { now + profile.server.listens_after };

@@ -217,9 +217,7 @@ impl<'a> Conditions<'a> {
 
     /// The oldest fault that closes the link between two hosts in both directions.
     pub(super) fn cut_between(self, hosts: [HostId; 2]) -> Option<&'a AppliedFault> {
-        self.between(hosts)
-            .into_iter()
-            .find(|fault| matches!(*fault.kind, Fault::Cut { one_way: false, .. }))
+        self.between(hosts).into_iter().find(|fault| matches!(*fault.kind, Fault::Cut { one_way: false, .. }))
     }
 
     pub(super) fn managers(self) -> impl Iterator<Item = HostId> {

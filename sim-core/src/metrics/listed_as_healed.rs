@@ -8,7 +8,7 @@
 
 use super::{Label, Metric, MetricContext, MetricKind, Reading, RunEnd, Source, keys};
 use crate::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
-use crate::model::{Fact, FactRecord, FactId, IdMap, NodeState, ServiceId, ServiceMode, Subject};
+use crate::model::{Fact, FactId, FactRecord, IdMap, NodeState, ServiceId, ServiceMode, Subject};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: keys::TIME_UNTIL_LISTED_AS_HEALED,
@@ -38,15 +38,12 @@ impl Metric for ListedAsHealed {
         let missing = context.objects.service(id).map_or(0, |service| service.missing());
         let before = self.missing.insert(id, missing).unwrap_or(0);
         // During an update, a lost task may have been missing already.
-        let takes_a_task = || {
-            matches!(record.fact, Fact::TaskDesired { .. })
-                && self.losses.contains(&record.cause)
-        };
+        let takes_a_task =
+            || matches!(record.fact, Fact::TaskDesired { .. }) && self.losses.contains(&record.cause);
         if missing > before || missing > 0 && takes_a_task() {
             self.recovery(id, record, context);
         }
-        let is_intended =
-            matches!(record.fact, Fact::ServiceUpdated { .. } | Fact::ServiceRemoved { .. });
+        let is_intended = matches!(record.fact, Fact::ServiceUpdated { .. } | Fact::ServiceRemoved { .. });
         if is_intended && missing == 0 {
             self.open.remove(&id);
         }

@@ -6,7 +6,10 @@ use crate::kernel::SortedMap;
 use crate::model::command::DockerCommand;
 use crate::model::command::created::created_services;
 use crate::model::setup::{Setup, Stimulus, Traffic};
-use crate::model::{CommandId, ContainerAction, Fault, HostId, IdMap, NoEffect, NodeId, ObjectId, Place, RegistryState, ServiceId, Subject, TaskId, TrafficId, ZoneId};
+use crate::model::{
+    CommandId, ContainerAction, Fault, HostId, IdMap, NoEffect, NodeId, ObjectId, Place, RegistryState,
+    ServiceId, Subject, TaskId, TrafficId, ZoneId,
+};
 
 /// Names of hosts and zones, and the seed from which the text of ids is derived.
 #[derive(Clone, Debug)]

@@ -6,7 +6,9 @@
 use super::conditions::Conditions;
 use super::{MetricContext, ObjectIndex};
 use crate::kernel::{Ppm, SimDuration, SimTime};
-use crate::model::{AppliedFault, Fact, FactId, FactRecord, Fault, HostId, IdMap, NodeId, NodeState, Place, SwarmPort};
+use crate::model::{
+    AppliedFault, Fact, FactId, FactRecord, Fault, HostId, IdMap, NodeId, NodeState, Place, SwarmPort,
+};
 use crate::worker::DISPATCHER_TIMEOUT;
 
 const TOTAL_LOSS: Ppm = Ppm(1_000_000);

@@ -15,16 +15,19 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use self::containers::LiveContainers;
-use super::{ReachabilityChange, Repetitions};
-use super::names::Names;
-use crate::kernel::{BitSet, Shared, SimTime, SortedMap, SortedSet};
-use crate::model::details::DetailsByCommand;
-use crate::model::setup::{Images, Setup, Needs};
-use crate::model::{AppliedFault, ContainerEvent, Fact, FactRecord, FactId, FaultLog, HostId, IdMap, NetworkId, NodeId, Place, ProxyFact, ProxyFailure, Service, ServiceId, ServiceMode, Subject, TaskId, TaskState};
-use crate::store::Store;
-use crate::volumes::Volumes;
 pub use self::entries::{NodeEntry, ServiceEntry, TaskCounts, TaskEntry};
 pub use self::infrastructure::AllocatedNetwork;
+use super::names::Names;
+use super::{ReachabilityChange, Repetitions};
+use crate::kernel::{BitSet, Shared, SimTime, SortedMap, SortedSet};
+use crate::model::details::DetailsByCommand;
+use crate::model::setup::{Images, Needs, Setup};
+use crate::model::{
+    AppliedFault, ContainerEvent, Fact, FactId, FactRecord, FaultLog, HostId, IdMap, NetworkId, NodeId,
+    Place, ProxyFact, ProxyFailure, Service, ServiceId, ServiceMode, Subject, TaskId, TaskState,
+};
+use crate::store::Store;
+use crate::volumes::Volumes;
 
 /// All nodes, services and tasks that facts have reported.
 #[derive(Clone, Debug)]
@@ -476,7 +479,6 @@ impl ObjectIndex {
         }
     }
 }
-
 
 fn is_wanted(task: &TaskEntry, goal: TaskState) -> bool {
     let is_over = goal == TaskState::Complete && task.state > TaskState::Running;

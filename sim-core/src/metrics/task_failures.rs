@@ -29,9 +29,7 @@ struct TaskFailures {
 
 impl Metric for TaskFailures {
     fn event(&mut self, record: &FactRecord, context: MetricContext<'_>) {
-        if let Fact::TaskState { task, to: TaskState::Failed | TaskState::Rejected, .. } =
-            record.fact
-        {
+        if let Fact::TaskState { task, to: TaskState::Failed | TaskState::Rejected, .. } = record.fact {
             self.count(task, context);
         } else if let Fact::Container { task, event, .. } = record.fact
             && self.sees_containers

@@ -3,7 +3,7 @@
 use super::conditions::Conditions;
 use super::{Label, Metric, MetricContext, MetricKind, Reading, RunEnd, Source};
 use crate::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
-use crate::model::{Fact, FactRecord, FactId, HostId, NodeId, NodeState, SessionEvent};
+use crate::model::{Fact, FactId, FactRecord, HostId, NodeId, NodeState, SessionEvent};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "time_to_detect_ns",

@@ -3,7 +3,9 @@
 use super::conditions::Conditions;
 use super::{Label, Metric, MetricContext, MetricKind, Reading, RunEnd, Source};
 use crate::kernel::{SimDuration, SimTime, SortedMap};
-use crate::model::{AppliedFault, Fact, FactRecord, FactId, Fault, HostId, ManagerEvent, InfrastructureEvent};
+use crate::model::{
+    AppliedFault, Fact, FactId, FactRecord, Fault, HostId, InfrastructureEvent, ManagerEvent,
+};
 
 pub(super) const KIND: MetricKind = MetricKind {
     name: "time_to_lead_ns",

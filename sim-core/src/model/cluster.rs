@@ -3,7 +3,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::spec::Driver;
-use super::{ClusterId, Meta, NodeId, Labels, RootCertificate};
+use super::{ClusterId, Labels, Meta, NodeId, RootCertificate};
 use crate::kernel::{SimDuration, StateDigest};
 
 /// The heartbeat period of an agent differs from the cluster's by up to this much (spec control-plane 6.3).

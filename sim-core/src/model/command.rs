@@ -6,7 +6,6 @@
 mod apply;
 mod change;
 pub mod created;
-mod volume;
 mod file;
 mod format;
 mod logs;
@@ -15,10 +14,10 @@ mod options;
 mod service;
 mod stack;
 mod swarm;
+mod volume;
 
 pub use apply::{ChangeError, scale};
 pub use change::{ListChange, SpecChange, UpdateConfigChange};
-pub use volume::VolumeCommand;
 pub use file::FileCommand;
 pub use format::{FieldPath, FieldUse, ListFormat, Template, TemplateError};
 pub use logs::{LogMoment, LogOptions, LogPrefix};
@@ -26,9 +25,10 @@ pub use node::{NodeChange, NodeCommand, NodeReference};
 pub use service::{ClientWait, NetworkReference, ServiceCommand, ServiceCreate};
 pub use stack::{ResolveImage, STACK_IMAGE_LABEL, STACK_LABEL, StackCommand, StackDeploy};
 pub use swarm::{Advertised, JoinToken, RemoteAddress, SwarmChange, SwarmCommand, SwarmUpdate, UnlockKey};
+pub use volume::VolumeCommand;
 
-use super::{ContainerAction, Labels, NetworkSpec};
 use super::standalone::LocalCommand;
+use super::{ContainerAction, Labels, NetworkSpec};
 
 /// The words after `docker`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -109,7 +109,6 @@ pub enum ContainerCommand {
         force: bool,
     },
 }
-
 
 /// A command of `docker network`.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -16,12 +16,15 @@ pub use self::data::{DataEvent, DataFact, LeftCopy};
 pub use self::infrastructure::InfrastructureEvent;
 pub use self::memory::{MemoryShare, OomKill, OomScope};
 pub use self::needs::{Absence, MissingNeed, NeedFact, NeedReaction};
+pub(crate) use self::part::FactPart;
 pub use self::part::{FactValue, FactVisitor};
 pub use self::proxy::{ProxyFact, ProxyFailure, ProxyProblem};
 pub use self::standalone::{StandaloneEvent, StandaloneFact};
+use super::{
+    Availability, BackendEvent, Failure, Fault, HostId, NetworkId, NodeId, NodeRole, NodeState, Place,
+    ServiceId, Slot, TaskId, TaskState, TrafficId, UpdateState,
+};
 pub use crate::kernel::trace::FactId;
-pub(crate) use self::part::FactPart;
-use super::{Availability, BackendEvent, Failure, Fault, HostId, NetworkId, NodeId, NodeRole, NodeState, Place, ServiceId, Slot, TaskId, TaskState, TrafficId, UpdateState};
 use crate::kernel::trace::Record;
 use crate::kernel::{SimDuration, SimTime, StateDigest};
 
@@ -169,9 +172,7 @@ pub enum Fact {
         took: SimDuration,
     },
     /// A fault or a repair.
-    Fault {
-        fault: Arc<Fault>,
-    },
+    Fault { fault: Arc<Fault> },
     /// A fault, or a part of one, changed nothing.
     WithoutEffect(#[fact(key = "reason")] NoEffect),
     /// A note by the author of the scenario.
@@ -425,4 +426,3 @@ impl NoEffect {
         }
     }
 }
-

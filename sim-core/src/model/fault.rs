@@ -5,8 +5,10 @@ mod parameters;
 use std::net::Ipv4Addr;
 
 pub use self::log::{AppliedFault, FaultLog};
-pub use self::parameters::{ContainerAction, EndSignal, Firewall, LogOnFullDisk, Packets, Place, RegistryState, SwarmPort};
 pub(crate) use self::parameters::Heading;
+pub use self::parameters::{
+    ContainerAction, EndSignal, Firewall, LogOnFullDisk, Packets, Place, RegistryState, SwarmPort,
+};
 use super::HostId;
 use crate::kernel::{Ppm, SimDuration};
 

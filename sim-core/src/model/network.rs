@@ -3,10 +3,10 @@ use std::fmt;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
+use super::network_extras::NetworkExtras;
 use super::spec::{Annotations, EndpointSpec, Labels, PortConfig};
 use super::{Meta, NetworkId};
 use crate::kernel::StateDigest;
-use super::network_extras::NetworkExtras;
 
 /// A range of addresses: `10.9.0.0/29`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, StateDigest)]

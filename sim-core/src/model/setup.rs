@@ -6,31 +6,29 @@ pub mod by_image;
 mod data;
 mod existing;
 pub mod fault_plan;
-pub mod kubernetes;
-mod programs;
-pub mod sites;
-pub mod statements;
 mod health_checks;
 mod host;
 mod image;
 mod image_logs;
 mod initial;
+pub mod kubernetes;
 mod memory;
 mod needs;
 mod networking;
 pub(crate) mod own_images;
+mod programs;
 mod proxy;
 pub mod rate_curve;
 mod registry;
 pub mod shell;
+pub mod sites;
+pub mod statements;
 mod timeline;
 mod traffic;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 pub(crate) use by_image::by_image;
-pub(crate) use own_images::OwnImages;
-pub(crate) use registry::{PullRefusal, Registries, RegistryAnswer};
 pub use data::{DataBehaviour, DataVersion, Reads, SecondWriter, runs_program};
 pub use existing::{ExistingObjects, ExistingService, ExistingTask};
 pub use host::{HostSetup, LinkSetup, SwarmPart};
@@ -40,15 +38,20 @@ pub use initial::{HeartbeatPhase, Initial, InitialService};
 pub use memory::MemoryUse;
 pub use needs::{Need, Needs, StartNeed};
 pub use networking::SwarmNetworking;
-pub use own_images::{tagged, HostImage};
+pub(crate) use own_images::OwnImages;
+pub use own_images::{HostImage, tagged};
 pub use proxy::{FixedRoute, ProxyKind, ProxySetup, RequestUrl};
+pub(crate) use registry::{PullRefusal, Registries, RegistryAnswer};
 pub use shell::{Exchange, Printed, ScriptSource, SentRequest, ShellSession};
 pub use timeline::{ClientCommand, Stimulus, TimelineEntry};
-pub use traffic::{Backoff, ClientBehaviour, ClientNetwork, EntryCheck, ErrorRate, Load, OnStop, Origin, ServerBehaviour, SlowStart, Spread, SynRetransmission, Traffic};
+pub use traffic::{
+    Backoff, ClientBehaviour, ClientNetwork, EntryCheck, ErrorRate, Load, OnStop, Origin, ServerBehaviour,
+    SlowStart, Spread, SynRetransmission, Traffic,
+};
 
-use super::{ClusterSpec, HostId, IdMap, Sabotage, ZoneId};
-use crate::kernel::{SimDuration, SimTime, Ppm};
 use super::initial_state::InitialState;
+use super::{ClusterSpec, HostId, IdMap, Sabotage, ZoneId};
+use crate::kernel::{Ppm, SimDuration, SimTime};
 
 /// Everything a run depends on, except its seed.
 ///

@@ -12,7 +12,10 @@ use crate::kernel::{SimDuration, SimTime, SortedMap, StateDigest};
 use crate::model::details::CommandDetails;
 use crate::model::setup::{ClientCommand, Settings};
 use crate::model::{CommandId, Fact, FactId, HostId};
-use crate::protocol::{ApiCall, ApiRead, ApiRequest, CallError, CallId, CallResult, ClientTimer, Component, Effects, EngineRequest, HostRequest, Request, Response, RpcMessage, SwarmRequest, Timer};
+use crate::protocol::{
+    ApiCall, ApiRead, ApiRequest, CallError, CallId, CallResult, ClientTimer, Component, Effects,
+    EngineRequest, HostRequest, Request, Response, RpcMessage, SwarmRequest, Timer,
+};
 
 /// How long a shell takes from the end of one client to the first request of the next.
 const NEXT_CLIENT: SimDuration = SimDuration::from_millis(30);

@@ -6,9 +6,11 @@ use std::sync::Arc;
 use super::Engine;
 use crate::client::{ContainerLog, LogSource, ManagerState, OwnHost, Program};
 use crate::kernel::SimDuration;
-use crate::model::{Setup, Cluster, File, FileKind, HostId, Network, NodeId, Platform, Service, Task, TaskId, TaskState};
 use crate::model::setup::{PullRefusal, Registries, SwarmNetworking};
 use crate::model::standalone::{Bridge, Standalone};
+use crate::model::{
+    Cluster, File, FileKind, HostId, Network, NodeId, Platform, Service, Setup, Task, TaskId, TaskState,
+};
 use crate::protocol::{ContainerTimes, Effects};
 use crate::worker::expanded;
 

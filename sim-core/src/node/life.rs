@@ -11,8 +11,8 @@ use super::requests::WaitingClients;
 use super::resources::Resources;
 use crate::kernel::queue::TimerId;
 use crate::kernel::{SimDuration, SimTime, Stream, Streams};
-use crate::model::{Setup, FactId, HostId, NodeDescription, NodeId};
 use crate::model::setup::HostSetup;
+use crate::model::{FactId, HostId, NodeDescription, NodeId, Setup};
 use crate::protocol::Effects;
 use crate::worker::{Agent, AgentConfig, describe};
 

@@ -5,7 +5,7 @@ use crate::kernel::{SimDuration, SortedSet, StateDigest, Stream, Streams};
 use crate::manager::bootstrap::Bootstrap;
 use crate::manager::dispatcher::HeartbeatPeriods;
 use crate::manager::{DiskSpeed, LoopSettings, ManagerDisk, ManagerResources, ManagerStreams};
-use crate::model::{Setup, Availability, Cluster, ClusterSpec, HEARTBEAT_EPSILON, HostId, NodeId};
+use crate::model::{Availability, Cluster, ClusterSpec, HEARTBEAT_EPSILON, HostId, NodeId, Setup};
 use crate::protocol::{JoinResponse, LogId};
 use crate::raft::{Disk, RaftId};
 use crate::worker::AgentStreams;

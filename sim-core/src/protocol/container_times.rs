@@ -55,7 +55,6 @@ impl ContainerIndex {
         }
     }
 
-
     /// The times of a task's container, if anything has happened to it.
     pub(super) fn times(&self, task: TaskId) -> Option<ContainerTimes> {
         self.0.get(task).copied()

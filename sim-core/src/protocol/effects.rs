@@ -10,13 +10,16 @@ use super::{Event, EventSubject, Generations, LogId, NetworkOrder, RpcMessage, T
 use crate::kernel::queue::{EventQueue, TimerId};
 use crate::kernel::trace::LogPlace;
 use crate::kernel::{Shared, SimTime, SortedMap};
+use crate::model::fact::encoding::Announcement;
 use crate::model::notice::Notice;
 use crate::model::setup::Registries;
-use crate::model::{DataCertainty, Explanations, Fact, FactId, HostId, PortConfig, TaskId, TaskState, TaskStatus, Fault, Setup};
+use crate::model::{
+    DataCertainty, Explanations, Fact, FactId, Fault, HostId, PortConfig, Setup, TaskId, TaskState,
+    TaskStatus,
+};
 use crate::policy::SharedPolicy;
 use crate::store::ChangeSet;
 use crate::volumes::Volumes;
-use crate::model::fact::encoding::Announcement;
 
 /// All that a component can do to the world outside it: record facts, set timers and send messages. Facts and timers
 /// take effect at once, messages once the step has returned, all in the order in which they were made.
@@ -145,7 +148,12 @@ impl Effects {
 
         // Causes are hashed. An announced fault has none, and is only the cause of what names it.
         if let Some(announcement) = Announcement::of(fault, &|place| setup.place_name(place)) {
-            return self.history.trace_mut().add_as_pair(self.now, self.cause, fact, announcement.records(fault));
+            return self.history.trace_mut().add_as_pair(
+                self.now,
+                self.cause,
+                fact,
+                announcement.records(fault),
+            );
         }
 
         self.set_cause(ends.unwrap_or(FactId::START));

@@ -5,7 +5,10 @@ use std::collections::BTreeMap;
 use super::Effects;
 use crate::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use crate::model::setup::{SwarmNetworking, by_image};
-use crate::model::{ClusterId, ContainerSpec, Fact, FactId, Firewall, HostId, InfrastructureEvent, LogOnFullDisk, NetworkId, Packets, Place, Setup};
+use crate::model::{
+    ClusterId, ContainerSpec, Fact, FactId, Firewall, HostId, InfrastructureEvent, LogOnFullDisk, NetworkId,
+    Packets, Place, Setup,
+};
 
 static DEFAULT_NETWORKING: SwarmNetworking = SwarmNetworking::DEFAULT;
 
@@ -17,7 +20,7 @@ pub(crate) struct Infrastructure {
     freed_by: SortedMap<HostId, FactId>,
     /// By the direction of a link: each fault in force, and what it drops.
     firewalls: SortedMap<(Place, Place), Vec<(FactId, Packets)>>,
-    /// The swarms that were created with options. The released cluster object has no fields for them.
+    /// The swarms that were created with options.
     swarms: SortedMap<ClusterId, SwarmNetworking>,
     /// How long tokens are valid, by image.
     token_lifetimes: BTreeMap<String, SimDuration>,

@@ -79,7 +79,9 @@ impl Omission {
 
     fn changes(&self, index: usize, stimulus: &Stimulus) -> bool {
         match stimulus {
-            Stimulus::Commands { commands, .. } => commands.iter().any(|command| self.commands.contains(&command.id)),
+            Stimulus::Commands { commands, .. } => {
+                commands.iter().any(|command| self.commands.contains(&command.id))
+            }
             Stimulus::Fault(_) => self.faults.contains(&index),
             Stimulus::Healing { of, .. } => self.faults.contains(of),
             Stimulus::Traffic(source) => self.sources.contains(source),

@@ -4,7 +4,7 @@
 use super::{Recorder, Recording, place};
 use crate::kernel::{BitSet, SimTime};
 use crate::metrics::ObjectIndex;
-use crate::model::{Fact, FactRecord, ObjectId, Subject, FactId};
+use crate::model::{Fact, FactId, FactRecord, ObjectId, Subject};
 
 /// How many causes of a fact are remembered. In a crash loop, the chain would otherwise lead through all earlier tasks.
 const CAUSES_MAX: u8 = 32;
@@ -23,11 +23,20 @@ impl Recorder {
     pub fn forget_before(&mut self, horizon: SimTime) {
         let recent = self.facts.partition_point(|record| record.time < horizon);
         let remembered = Remembered::among(&self.facts, recent, self.objects());
-        self.facts.retain(|record| record.time >= horizon || record.fact.is_detail() || remembered.has(&record.fact));
+        self.facts.retain(|record| {
+            record.time >= horizon || record.fact.is_detail() || remembered.has(&record.fact)
+        });
 
         // A detail stays as long as its cause does.
-        let lacks_cause = |record: &&FactRecord| record.fact.is_detail() && place(&self.facts, record.cause).is_none();
-        let orphans: Vec<FactId> = self.facts.iter().take_while(|record| record.time < horizon).filter(lacks_cause).map(|record| record.id).collect();
+        let lacks_cause =
+            |record: &&FactRecord| record.fact.is_detail() && place(&self.facts, record.cause).is_none();
+        let orphans: Vec<FactId> = self
+            .facts
+            .iter()
+            .take_while(|record| record.time < horizon)
+            .filter(lacks_cause)
+            .map(|record| record.id)
+            .collect();
         self.facts.retain(|record| orphans.binary_search(&record.id).is_err());
 
         self.specs.retain(|service| remembered.services.contains(service.index()));

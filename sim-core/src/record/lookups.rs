@@ -1,6 +1,8 @@
 //! Finds the faults and details that belong to a fact.
 use super::Recording;
-use crate::model::{AppliedFault, ContainerEvent, Fact, FactId, FactRecord, OomKill, ProxyFact, ProxyFailure};
+use crate::model::{
+    AppliedFault, ContainerEvent, Fact, FactId, FactRecord, OomKill, ProxyFact, ProxyFailure,
+};
 
 impl Recording {
     /// The kept facts that are [details](Fact::is_detail), in order.

@@ -68,7 +68,7 @@ impl Recording {
     /// Like [`Self::impact`], for a part of the run. It has the requests that were sent in the seconds that begin in `period`.
     #[must_use]
     pub fn impact_during(&self, period: Range<SimTime>) -> Vec<ServiceImpact> {
-        let sources = self.census.setup.iter().flat_map(|setup| &setup.traffic);
+        let sources = self.setup.traffic.iter();
         let input = ImpactInput {
             objects: &self.census,
             measurements: &self.measurements,

@@ -2,7 +2,7 @@
 use std::borrow::Cow;
 
 use super::Recording;
-use crate::model::{FactRecord, Fact};
+use crate::model::{Fact, FactRecord};
 use crate::volumes::DataNote;
 
 /// A fact as reports get it: the line of a command has no secrets. The hash of a run covers the line as it was typed.

@@ -13,7 +13,9 @@ use super::server::{AnnouncedState, End, Server};
 use crate::mesh::Target;
 use crate::model::request_reason::{Dropped, Ending, LocatedReason, RequestReason};
 use crate::model::setup::Traffic as Plan;
-use crate::model::{Defect, FactId, Failure, Fault, HostId, ObjectId, Packets, ProxyProblem, SwarmPort, TaskId, TrafficId};
+use crate::model::{
+    Defect, FactId, Failure, Fault, HostId, ObjectId, Packets, ProxyProblem, SwarmPort, TaskId, TrafficId,
+};
 use crate::proxy::{Destination, Owner, Upstream};
 
 /// What a reason is asked for. While the cluster records no fact, equal questions have the same answer.

@@ -11,9 +11,9 @@ use super::sockets::Sockets;
 use super::tally::Tally;
 use crate::kernel::{SimDuration, SimTime, SortedMap, StateDigest, Stream};
 use crate::mesh::RECORD_TTL;
-use crate::model::{Setup, FactId, HostId, TaskId};
 use crate::model::setup::rate_curve::{RATE_UNIT, RateCurve};
 use crate::model::setup::{ClientNetwork, Load, Origin, Traffic as Plan};
+use crate::model::{FactId, HostId, Setup, TaskId};
 
 /// A source and its state.
 #[derive(Clone, Debug, StateDigest)]

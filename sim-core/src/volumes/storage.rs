@@ -66,8 +66,7 @@ impl Mount {
             MountKind::Cluster => (Storage::Plugin, self.source.clone()),
             MountKind::Tmpfs | MountKind::NamedPipe => (Storage::Container, String::new()),
         };
-        let is_shared =
-            storage == Storage::HostPath && is_shared_folder(&setup.shared_folders, &source);
+        let is_shared = storage == Storage::HostPath && is_shared_folder(&setup.shared_folders, &source);
         (if is_shared { Storage::SharedFolder } else { storage }, source)
     }
 }

@@ -5,8 +5,11 @@ use super::executor::Executor;
 use super::reporter::{Delivery, Reporter};
 use super::session::{AgentStreams, Session};
 use crate::kernel::{Shared, SimTime, StateDigest};
-use crate::model::{Setup, ContainerAction, HostId, NodeDescription, NodeId, TaskId};
-use crate::protocol::{AgentTimer, Assignments, CallId, CallResult, Component, DueHeartbeat, Effects, Response, RpcMessage, SessionId, StreamItem, Timer};
+use crate::model::{ContainerAction, HostId, NodeDescription, NodeId, Setup, TaskId};
+use crate::protocol::{
+    AgentTimer, Assignments, CallId, CallResult, Component, DueHeartbeat, Effects, Response, RpcMessage,
+    SessionId, StreamItem, Timer,
+};
 
 /// Everything needed to create an agent.
 #[derive(Clone, Debug)]

@@ -26,18 +26,21 @@ mod transition;
 use std::sync::Arc;
 
 use self::container::Owner;
+pub(crate) use self::health::{CheckResult, CheckSeries, HealthMonitor, HealthVerdict, has_health_check};
 use self::images::ImageStore;
 use self::networks::LeftoverNetworks;
 use self::ports::HostPorts;
 use self::task_manager::TaskManager;
+pub(crate) use self::templates::expanded;
 use super::reporter::Reporter;
 use crate::kernel::{SortedMap, SortedSet, StateDigest};
-use crate::model::{Setup, AttachedNetwork, ContainerAction, FactId, FileId, FileKind, HostId, NetworkAttachment, NetworkId, Task, TaskId, TaskState, TransportProtocol};
 use crate::model::initial_state::TaskFailure;
 use crate::model::setup::ImageProfile;
+use crate::model::{
+    AttachedNetwork, ContainerAction, FactId, FileId, FileKind, HostId, NetworkAttachment, NetworkId, Setup,
+    Task, TaskId, TaskState, TransportProtocol,
+};
 use crate::protocol::{AgentTimer, Assignment, Assignments, Effects, FileAssignment, NetworkOrder};
-pub(crate) use self::health::{CheckResult, CheckSeries, HealthMonitor, HealthVerdict, has_health_check};
-pub(crate) use self::templates::expanded;
 
 /// The tasks of a host, with their containers and the images that they use.
 #[derive(Clone, Debug, StateDigest)]

@@ -1,7 +1,7 @@
 //! The flags that describe the cluster of a stack file.
 use clap::Args;
-use plans::inputs::stated::ClusterFlags;
-use plans::words::{cpus as cpus_text, memory as memory_text};
+use from_stack::inputs::stated::ClusterFlags;
+use from_stack::words::{cpus as cpus_text, memory as memory_text};
 use scenarios::units;
 
 use super::stack::HEADING;

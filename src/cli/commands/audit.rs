@@ -1,10 +1,10 @@
 //! `swarm-sim audit`: what will hurt a cluster as it is.
 
+use dumps::engine::LocalEngine;
+use dumps::{Dump, DumpFile};
 use plans::Level;
 use plans::audit::{Audit, AuditOptions, AuditTarget, AuditedStack, Risk};
 use rayon::iter::{IntoParallelRefIterator, ParallelIterator};
-use dumps::engine::LocalEngine;
-use dumps::{Dump, DumpFile};
 use scenarios::limits::{self, Budget};
 use sim_core::kernel::SortedMap;
 use stacks::{Client, StackFile};
@@ -137,7 +137,7 @@ pub(super) fn check_one_snapshot(files: &[DumpFile]) -> Result<(), CliError> {
         let problem = format!("{one} and {other} are two dumps, not parts of one");
         Err(CliError::refused(problem, "give each of them alone"))
     };
-    let mut whole = files.iter().filter(|file| plans::dump::is_concealed(&file.contents));
+    let mut whole = files.iter().filter(|file| from_stack::dump::is_concealed(&file.contents));
     if let (Some(one), Some(other)) = (whole.next(), whole.next()) {
         return refusal(&one.name, &other.name);
     }

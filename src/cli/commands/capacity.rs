@@ -1,15 +1,15 @@
 //! What `survive` and `size` both say about their cluster, and the scenarios that they write.
 use std::path::Path;
 
-use plans::words::{cpus, memory};
+use from_stack::words::{cpus, memory};
 use reports::counted;
 use scenarios::sites::{Site, SiteList};
 use serde_json::{Value, json};
 use sim_core::kernel::SortedSet;
 use sim_core::model::Setup;
 use sim_core::model::setup::SwarmPart;
-use sweeps::witness::{WITNESS_MARK, Witnesses};
 use sweeps::sites::site_sentences;
+use sweeps::witness::{WITNESS_MARK, Witnesses};
 
 use super::scenario_folder;
 use crate::failure::CliError;

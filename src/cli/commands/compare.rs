@@ -6,11 +6,11 @@ use std::path::Path;
 use reports::document::Block;
 use scenarios::ScenarioOptions;
 use sim_core::model::setup::Ties;
-use sweeps::untested::UntestedRuns;
 use sweeps::assumptions::{assumption_lines, merged_sentences, run_length};
-use sweeps::sites::long_run_sites;
-use sweeps::loss::loss_comparison;
 use sweeps::comparison::results_comparison;
+use sweeps::loss::loss_comparison;
+use sweeps::sites::long_run_sites;
+use sweeps::untested::UntestedRuns;
 use sweeps::{MIN_SAMPLES, Runner, Varied};
 
 use super::sweep::{new_sweep, run_seeds};

@@ -1,9 +1,9 @@
 //! `swarm-sim doctor`: what is wrong with a cluster now, and what repairs it.
-use plans::doctor::Checkup;
 use dumps::engine::LocalEngine;
 use dumps::pasted::Pasted;
 use dumps::syntax::separate_json;
 use dumps::{Dump, DumpFile};
+use plans::doctor::Checkup;
 
 use super::{dump, import, open};
 use crate::arguments::{DoctorArguments, DoctorFormat};
@@ -43,12 +43,14 @@ pub(crate) fn run(arguments: &DoctorArguments) -> Result<ExitStatus, CliError> {
                 "--open needs a manager with a leader, or its dump",
             )
         })?;
-        let contents =
-            match files.pop().filter(|file| files.is_empty() && plans::dump::is_concealed(&file.contents)) {
-                Some(file) => file.contents,
-                // Nothing is compared with these digests, so nobody needs their key.
-                None => plans::dump::conceal(dump, &dump::digests(&crate::random::token()?)?).into_bytes(),
-            };
+        let contents = match files
+            .pop()
+            .filter(|file| files.is_empty() && from_stack::dump::is_concealed(&file.contents))
+        {
+            Some(file) => file.contents,
+            // Nothing is compared with these digests, so nobody needs their key.
+            None => from_stack::dump::conceal(dump, &dump::digests(&crate::random::token()?)?).into_bytes(),
+        };
         let input = Input::of_dump(DumpFile { name: "cluster.yaml".to_owned(), contents }, None)?;
         open::show(
             input.to_scenario(&StackOptions::default())?,

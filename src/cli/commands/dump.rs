@@ -10,11 +10,11 @@ mod reader;
 
 use std::path::Path;
 
-use plans::dump::{Digests, is_concealed, conceal_with_engine};
-use plans::doctor::Checkup;
 use dumps::Dump;
 use dumps::engine::LocalEngine;
 use dumps::unread::Part;
+use from_stack::dump::{Digests, conceal_with_engine, is_concealed};
+use plans::doctor::Checkup;
 use scenarios::budget::Meter;
 use scenarios::limits;
 

@@ -1,7 +1,8 @@
 //! `swarm-sim plan --fix`: writes the advice of a plan into the stack files.
 use std::path::Path;
 
-use plans::{FixedFiles, PlanOptions, PlanReport, Question};
+use from_stack::inputs::Question;
+use plans::{FixedFiles, PlanOptions, PlanReport};
 use stacks::StackFile;
 
 use super::plan::guarded;

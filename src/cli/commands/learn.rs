@@ -9,11 +9,11 @@ use std::path::Path;
 
 use indicatif::ProgressBar;
 use levels::{LEVELS, Level};
+use missions::course::{self, CHAPTERS, Entry};
+use missions::{Mission, is_mission};
 use rayon::prelude::*;
 use reports::locale::Locale;
 use reports::{Text, Tone, say};
-use missions::course::{self, CHAPTERS, Entry};
-use missions::{Mission, is_mission};
 use scenarios::{limits, suggest, text_of};
 
 use self::class::Subject;

@@ -1,5 +1,5 @@
 //! `swarm-sim list`: the scenarios of the library, by topic.
-use reports::wording::text::wrapped;
+use reports::wording::text::wrap;
 use reports::{Text, Tone};
 use scenarios::library::{self, TOPICS, Topic};
 use sim_core::kernel::SortIndirect;
@@ -72,7 +72,7 @@ fn push_entries(text: &mut Text, entries: &[Entry], width: usize) {
             text.end_line();
             column = 0;
         }
-        for line in wrapped(about, width.saturating_sub(indent), 0) {
+        for line in wrap(about, width.saturating_sub(indent), 0) {
             text.plain(format!("{}{line}\n", " ".repeat(indent - column)));
             column = 0;
         }

@@ -9,10 +9,12 @@ mod sarif;
 use std::path::Path;
 use std::time::SystemTime;
 
+use dumps::Dump;
+use from_stack::error::PlanError;
+use from_stack::inputs::{Neighbour, Question, Target};
 use indicatif::ProgressBar;
 use plans::findings::ScenarioFile;
-use plans::{Acceptance, Inputs, Level, Neighbour, PlanError, PlanOptions, PlanReport, PlanSet, Question, Target, Verdict};
-use dumps::Dump;
+use plans::{Acceptance, Inputs, Level, PlanOptions, PlanReport, PlanSet, Verdict};
 use stacks::{Client, StackFile};
 
 use self::older::Older;
@@ -60,13 +62,12 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     let mut options = PlanOptions::default();
     options.inputs = Inputs::tolerant();
     options.ties = arguments.ties.rule().unwrap_or(options.ties);
-    options.inputs.cluster = Some(plans::inputs::stated::ClusterFlags {
+    options.inputs.cluster = Some(from_stack::inputs::stated::ClusterFlags {
         resolve_image: arguments.resolve_image,
         ..arguments.stacks.nodes.flags()
     });
     if dump.is_some() {
-        options.inputs.stored_dump_key =
-            super::dump::key::stored()?.map(dumps::secrets::Secret::new);
+        options.inputs.stored_dump_key = super::dump::key::stored()?.map(dumps::secrets::Secret::new);
     }
     options.writes_scenarios = arguments.scenarios.is_some();
     options.omits_details = arguments.format == PlanFormat::Text && !arguments.details;

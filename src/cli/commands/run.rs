@@ -11,21 +11,24 @@ use std::sync::Arc;
 
 use plans::audit::year::Year;
 use reports::analysis::answer::{AnswerInput, RunAnswer};
-use reports::wording::text::ReportStyle;
-use reports::formats::json::RunJson;
 use reports::analysis::sites::fixes::SiteFixes;
 use reports::analysis::verdict_notes::VerdictNotes;
+use reports::formats::json::RunJson;
 use reports::formats::report::{report_beginning, report_end};
 use reports::locale::Locale;
-use reports::{PageView, PlacementExplanation, RaftHistory, RaftView, Remedy, Run, ScenarioInfo, perfetto_json, phrases, say, trace_header, trace_line};
+use reports::wording::text::ReportStyle;
+use reports::{
+    PageView, PlacementExplanation, RaftHistory, RaftView, Remedy, Run, ScenarioInfo, perfetto_json, phrases,
+    say, trace_header, trace_line,
+};
 use scenarios::kubernetes::{self, Comparison};
 use scenarios::reporting::{answer_input, finished_run};
 use scenarios::runner::{self, RunObserver, RunOptions, RunOutcome, StateHashes};
 use scenarios::ties::{Scope, TieCheck, TieEffects};
 use scenarios::{NoSuchTask, Scenario, ScenarioOptions, library};
-use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
+use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::model::FactRecord;
 use sim_core::record::Keep;
 use sim_core::{Simulation, View};
@@ -37,7 +40,7 @@ use crate::failure::CliError;
 use crate::files::{NewFile, Output, Transaction, check_distinct, check_output_file, is_standard_output};
 use crate::progress::{self, RunBar, Steps};
 use crate::source::ScenarioSource;
-use crate::ties::{Wanted, self};
+use crate::ties::{self, Wanted};
 use crate::{ExitStatus, advice, controllers, output, secrets};
 
 pub(crate) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
@@ -411,7 +414,6 @@ impl RunObserver for ProgressAndTrace {
         }
         self.write_line(|| trace_line(record, objects));
     }
-
 
     fn instant_over(&mut self, time: SimTime, view: View<'_>) {
         if let Some(raft) = &mut self.raft {

@@ -10,9 +10,9 @@ use std::path::{Path, PathBuf};
 use indicatif::ProgressBar;
 use rayon::iter::{ParallelBridge, ParallelIterator};
 use reports::{Text, Tone, counted};
-use storms::{self, StormFailure as FailedStorm, StormPlan};
 use sim_core::kernel::SortIndirect;
 use sim_core::model::Sabotage;
+use storms::{self, StormFailure as FailedStorm, StormPlan};
 use sweeps::{Row, storm_remarks};
 
 use crate::arguments::StormArguments;
@@ -31,7 +31,7 @@ pub(crate) fn run(arguments: &StormArguments) -> Result<ExitStatus, CliError> {
         let plan = if *basic { StormPlan::drawn } else { StormPlan::with_scheduling };
         let plan = plan(seed, *minutes);
         let plan = if *zones { plan.with_zone_outages() } else { plan };
-        let report = storm::report_of(plan, Sabotage::default());
+        let report = storms::report_of(plan, Sabotage::default());
         let row = Row::of_storm(seed, &report);
         if let Some(failed) = report.outcome.failure {
             follow_up(failed, seed, out, &bar)?;

@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 
 use reports::{counted, plural};
 use sim_core::kernel::SimTime;
-use sweeps::cells::{Variants, combination_name};
 use sweeps::assumptions::merged_sentences;
+use sweeps::cells::{Variants, combination_name};
 use sweeps::{Results, Runner, Sweep, SweepError, Varied};
 
 use self::folder::{Folder, Purpose, read_results};

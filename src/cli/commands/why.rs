@@ -1,14 +1,14 @@
 //! `swarm-sim why`: explains the state of a task, node, service, command or traffic source, or of a pod.
 use plans::doctor::Diagnosis;
-use reports::formats::long_run::IncidentReport;
 use reports::analysis::answer::RunAnswer;
 use reports::analysis::run::is_long_run;
-use reports::wording::why::why_with;
+use reports::formats::long_run::IncidentReport;
 use reports::locale::Locale;
+use reports::wording::why::why_with;
 use reports::{PlacementExplanation, Run, Text, Tone, UnknownSubject, on_one_line, task_name};
-use scenarios::runner::without::Fork;
 use scenarios::kubernetes::{self, Comparison};
 use scenarios::reporting::{answer_input, finished_run};
+use scenarios::runner::without::Fork;
 use scenarios::runner::{self, RunOptions};
 use scenarios::ties::{Scope, TieCheck};
 use scenarios::{Scenario, suggest};

@@ -1,9 +1,9 @@
 //! Says early that a run will take long, and why.
 use std::time::{Duration, Instant};
 
+use reports::locale::Locale;
 use reports::wording::pace::hindrance_sentences;
 use reports::wording::time::rounded_span;
-use reports::locale::Locale;
 use sim_core::Simulation;
 use sim_core::kernel::{SimDuration, SimTime};
 

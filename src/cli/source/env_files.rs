@@ -2,8 +2,8 @@
 use std::collections::BTreeMap;
 
 use stacks::StackFile;
-use stacks::dotenv::{Dotenv, InvalidLine, UnsetVariable};
 use stacks::client::environment_variables;
+use stacks::dotenv::{Dotenv, InvalidLine, UnsetVariable};
 
 use crate::failure::CliError;
 

@@ -165,7 +165,7 @@ pub(super) fn recognize(name: &str, must_be_stack: bool) -> Result<Contents, Cli
             (name.to_owned(), Some(path.to_owned()), read(name, must_be_stack)?)
         }
     };
-    if plans::dump::is_concealed(&bytes) {
+    if from_stack::dump::is_concealed(&bytes) {
         if must_be_stack {
             let help = "give a stack file, as for `docker stack deploy`; `audit`, `run` and `survive` take dumps too";
             return Err(CliError::refused(format!("{label} is a dump, not a stack file"), help));
@@ -205,7 +205,7 @@ fn read(name: &str, must_be_stack: bool) -> Result<Vec<u8>, CliError> {
     let failure = |error| CliError::file(Path::new(label(name)), "read", error);
     let mut input = open_input(name).map_err(failure)?;
     input.by_ref().take(limits::SCENARIO_FILE.max + 1).read_to_end(&mut bytes).map_err(failure)?;
-    if plans::dump::is_concealed(&bytes) {
+    if from_stack::dump::is_concealed(&bytes) {
         return limits::DUMP_FILES.read(bytes.as_slice().chain(input)).map_err(failure);
     }
     secrets::learn_file(&bytes);
@@ -228,7 +228,7 @@ fn check_library_name(name: &str) -> Result<(), CliError> {
 
 /// The scenario of a dump. Nothing needs to be removed from the files of `swarm-sim dump`.
 pub(crate) fn import(files: &[DumpFile], with_values: bool) -> Result<Imported, CliError> {
-    let keeps = with_values || files.iter().all(|file| plans::dump::is_concealed(&file.contents));
+    let keeps = with_values || files.iter().all(|file| from_stack::dump::is_concealed(&file.contents));
     let dump = parse_dump(files)?;
     let mut imported = dump.to_scenario(if keeps { Values::Keep } else { Values::Remove });
     match plans::audit::year::sites_of_dump(&dump) {

@@ -100,7 +100,7 @@ impl<'a> Loader<'a> {
             nodes: self.arguments.nodes,
         };
         if stack.name.is_none() {
-            stack.name = plans::inputs::outline::stated_name(&stack.files, &stack.client());
+            stack.name = from_stack::inputs::outline::stated_name(&stack.files, &stack.client());
             stack.is_guessed &= stack.name.is_none();
         }
         stack.warn_of_misspelt_images(self.has_earlier_release);
@@ -135,7 +135,7 @@ impl LoadedStack {
 
     fn warn_of_misspelt_images(&self, has_earlier_release: bool) {
         let Some(file) = &self.images else { return };
-        let used = plans::inputs::outline::service_images(&self.files, &self.client());
+        let used = from_stack::inputs::outline::service_images(&self.files, &self.client());
         for entry in file.untested(&used) {
             let is_other_tag =
                 used.iter().any(|image| image_name(&image_key(image)) == image_name(&entry.subject));
@@ -148,7 +148,7 @@ impl LoadedStack {
     /// The name of its folder, as the name of a stack.
     pub(crate) fn folder_name(&self) -> String {
         let folder = client(&self.paths[0]).folder;
-        plans::stack_name(&Path::new(&folder).file_name().unwrap_or_default().to_string_lossy())
+        from_stack::inputs::stack_name(&Path::new(&folder).file_name().unwrap_or_default().to_string_lossy())
     }
 }
 

@@ -1,8 +1,8 @@
 //! The stacks that a command line names, each with its files.
 use std::path::Path;
 
-use plans::inputs::stated::is_stack_name;
-use plans::stack_name;
+use from_stack::inputs::stack_name;
+use from_stack::inputs::stated::is_stack_name;
 
 use super::LoadedStack;
 use crate::failure::CliError;

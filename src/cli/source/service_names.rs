@@ -17,7 +17,10 @@ impl ServiceNames {
         let mut stacks = names::candidates(&stack.paths[0]);
         stacks.extend([stack.folder_name(), names::COMPARED_STACK.to_owned()]);
         stacks.extend(stack.name.clone());
-        ServiceNames { keys: plans::inputs::outline::service_keys(&stack.files, &stack.client()), stacks }
+        ServiceNames {
+            keys: from_stack::inputs::outline::service_keys(&stack.files, &stack.client()),
+            stacks,
+        }
     }
 
     /// The service as the files name it: `web` for `site_web`. None if the stack has no service of this name.

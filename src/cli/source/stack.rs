@@ -2,9 +2,10 @@
 use std::path::Path;
 use std::sync::Arc;
 
-use plans::scenario::{Deployment, FirstOptions, SavedVariables};
+use from_stack::error::PlanError;
+use from_stack::inputs::relative;
+use from_stack::scenario::{Deployment, FirstOptions, FirstScenario, SavedVariables};
 use plans::audit::year::FailureRates;
-use plans::{FirstScenario, PlanError, relative};
 use stacks::Client;
 
 use super::{LoadedStack, ScenarioSource, client};
@@ -79,7 +80,7 @@ pub(super) fn first_deployment(
             allows_unknown: true,
             adds_proxies: options.adds_proxies,
         };
-        let work = || plans::scenario::first_deployment(&stack.files, client, deployment, options);
+        let work = || from_stack::scenario::first_deployment(&stack.files, client, deployment, options);
         progress::counting("trying the deployment", progress::Unit::Services, work).map_err(refusal)
     };
     let mut scenario = generate(&client)?;

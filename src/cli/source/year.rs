@@ -1,9 +1,9 @@
 //! Turns a stack or a dump into the scenario of a year of random host failures.
 use std::sync::Arc;
 
-use plans::audit::{AuditOptions, AuditTarget, AuditedStack};
-use plans::audit::year::{FailureRates, Year};
 use dumps::Dump;
+use plans::audit::year::{FailureRates, Year};
+use plans::audit::{AuditOptions, AuditTarget, AuditedStack};
 
 use super::{LoadedStack, ScenarioSource, StackOptions, refusal};
 use crate::failure::{CliError, catch_bug};

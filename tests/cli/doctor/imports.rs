@@ -1,13 +1,13 @@
 //! An imported cluster goes on like the original.
 use std::collections::{BTreeMap, BTreeSet};
 
+use dumps::history::{Condition, histories};
+use dumps::{Dump, Values};
 use proptest::prelude::*;
 use proptest::sample::select;
 use proptest::test_runner::RngSeed;
 use scenarios::Cluster;
 use scenarios::cluster::{millis, secs};
-use dumps::history::{Condition, histories};
-use dumps::{Dump, Values};
 use sim_core::model::UpdateState;
 
 use super::{dump, started};

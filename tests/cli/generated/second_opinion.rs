@@ -335,8 +335,10 @@ impl Seen<'_> {
     }
 
     fn of_data(&self) -> Option<String> {
-        let notes =
-            advice::data_notes::data_notes(self.recording.volumes().notes(), &self.recording.census);
+        let notes = reports::analysis::data_notes::data_notes(
+            self.recording.volumes().notes(),
+            &self.recording.census,
+        );
         let notes =
             notes.filter(|(name, note)| *name == self.name && note.time >= SimTime::from_secs(DEPLOYED));
         let events: Vec<&DataEvent> = notes.map(|(_, note)| &note.fact.event).collect();

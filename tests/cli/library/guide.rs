@@ -14,7 +14,7 @@ mod readme {
     fn no_node_is_overbooked() -> Result<(), Box<dyn std::error::Error>> {
         let harness = Harness::new()
             .always("reservations fit on their node", |swarm| {
-                let nodes = swarm.node_details();
+                let nodes = swarm.nodes();
                 nodes.iter().all(|node| node.reserved.memory_bytes <= node.capacity.memory_bytes)
             })
             .sometimes("a task waits for memory", |swarm| {

@@ -236,14 +236,14 @@ fn details_have_labels_resources_images_and_slots() {
                     service create --name agent --mode global agent";
     swarm.docker(commands).expect("valid commands");
     swarm.converge(secs(30)).expect("there is room");
-    let nodes = swarm.node_details();
+    let nodes = swarm.nodes();
     let nodes: Vec<_> = nodes
         .iter()
         .map(|node| (&*node.host, node.label("zone"), node.reserved.nano_cpus, node.capacity.memory_bytes))
         .collect();
     assert_eq!(nodes, [("m1", "a", 500_000_000, 8 << 30), ("worker-1", "", 0, 8 << 30)]);
-    let [web, agent] = ["web", "agent"].map(|service| swarm.task_details(service).remove(0));
-    assert_eq!((&*web.name, web.slot, &*web.image, agent.slot), ("web.1", Some(1), "nginx:1.27", None));
+    let [web, agent] = ["web", "agent"].map(|service| swarm.tasks(service).remove(0));
+    assert_eq!((&*web.name, web.slot, web.image(), agent.slot), ("web.1", Some(1), "nginx:1.27", None));
 }
 
 #[test]

@@ -238,13 +238,13 @@ fn a_rebalancer_starts_its_update_again_and_again() {
 
 #[test]
 fn a_janitor_drains_a_lost_node_and_forgets_it() {
-    let is_marked = |node: &swarm_sim::NodeDetails| node.label("janitor") == "yes";
+    let is_marked = |node: &swarm_sim::NodeStatus| node.label("janitor") == "yes";
     let returns = Harness::new().eventually("nodes are put back", secs(90), move |swarm| {
         swarm.leader().is_none()
-            || swarm.node_details().iter().all(|node| !is_marked(node) || node.state != NodeState::Ready)
+            || swarm.nodes().iter().all(|node| !is_marked(node) || node.state != NodeState::Ready)
     });
     finds_in_controller(returns, |swarm, has_bug| {
-        let command = |node: swarm_sim::NodeDetails| match (node.state, node.label("janitor")) {
+        let command = |node: swarm_sim::NodeStatus| match (node.state, node.label("janitor")) {
             (NodeState::Down, "") if node.availability == Availability::Active => {
                 Some(format!("node update --availability drain --label-add janitor=yes {}", node.host))
             }
@@ -254,7 +254,7 @@ fn a_janitor_drains_a_lost_node_and_forgets_it() {
             }
             _ => None,
         };
-        swarm.node_details().into_iter().filter_map(command).collect()
+        swarm.nodes().into_iter().filter_map(command).collect()
     });
 }
 

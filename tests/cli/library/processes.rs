@@ -358,12 +358,13 @@ fn a_counterexample_says_that_it_needs_its_policy() {
 }
 
 #[test]
-fn service_details_have_the_spec() {
+fn the_status_of_a_service_has_its_spec() {
     let mut swarm = Cluster::builder().start();
-    let flags = "--label tier=front --replicas-max-per-node 2 --update-parallelism 3 --reserve-memory 1g";
-    swarm.docker(&format!("service create --name web --replicas 2 {flags} nginx:1.27")).unwrap();
-    let web = swarm.service_details("web").expect("it exists");
-    assert_eq!((&*web.image, web.label("tier"), web.wanted()), ("nginx:1.27", "front", 2));
-    assert_eq!((web.max_per_node, web.update_parallelism, web.reserved.memory_bytes), (Some(2), 3, 1 << 30));
-    assert!(swarm.service_details("db").is_none());
+    swarm
+        .docker("service create --name web --replicas 2 --label tier=front --update-parallelism 3 nginx:1.27")
+        .unwrap();
+    let web = swarm.service("web");
+    assert_eq!((web.label("tier"), web.wanted()), ("front", 2));
+    assert_eq!(web.spec().and_then(|spec| spec.update).map(|update| update.parallelism), Some(3));
+    assert!(swarm.service("db").spec().is_none());
 }

@@ -4,9 +4,11 @@ use std::sync::Arc;
 
 use expect_test::expect;
 use scenarios::runner::{self, NoRunObserver, RunOptions};
-use storms::around::{Base, Bounds, Case, Changes, CrashPoints, Forks, Outcome, Properties, Report, search, untested};
 use scenarios::{Scenario, ScenarioOptions, library};
 use serde_json::Value;
+use storms::around::{
+    Base, Bounds, Case, Changes, CrashPoints, Forks, Outcome, Properties, Report, search, untested,
+};
 use swarm_sim::cases::{ClusterCases, FaultKind};
 use swarm_sim::{Cluster, Harness, secs};
 

@@ -3,8 +3,8 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use plans::doctor::Checkup;
 use dumps::pasted::Pasted;
+use plans::doctor::Checkup;
 use serde_json::{Value, json};
 use sim_core::kernel::Stream;
 

@@ -58,7 +58,8 @@ fn automated(prefix: &str) -> BTreeSet<u32> {
 fn check(page: &str, prefixes: &[&str]) -> usize {
     let page = workspace().join("tests/conformance/cases").join(page);
     let page = fs::read_to_string(page).expect("the page exists");
-    let status = fs::read_to_string(workspace().join("tests/conformance/STATUS.md")).expect("the status exists");
+    let status =
+        fs::read_to_string(workspace().join("tests/conformance/STATUS.md")).expect("the status exists");
     let mut count = 0;
     for prefix in prefixes {
         let (cases, excused, automated) =

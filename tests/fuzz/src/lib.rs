@@ -4,8 +4,8 @@
 use std::cell::LazyCell;
 
 use docker_commands::{PastedText, shell, stack_deploy};
-use scenarios::{Cluster, Scenario, ScenarioOptions};
 use dumps::{Dump, DumpFile, Values};
+use scenarios::{Cluster, Scenario, ScenarioOptions};
 use stacks::{Client, Stack, StackFile};
 
 thread_local! {

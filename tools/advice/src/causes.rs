@@ -3,14 +3,14 @@
 use reports::analysis::blame::{counterfactual, series_for_further_runs, wanted_experiments};
 use reports::analysis::run::is_long_run;
 use scenarios::Scenario;
-use scenarios::runner::without::Fork;
-use scenarios::runner::further::Purpose;
 use scenarios::budget::{Share, work};
 use scenarios::runner::RunOutcome;
+use scenarios::runner::further::Purpose;
+use scenarios::runner::without::Fork;
 use sim_core::Recording;
-use sim_core::metrics::counterfactual::{Counterfactual, Omitted};
-use sim_core::model::{Fault, DockerCommand, Fact};
 use sim_core::kernel::SortedSet;
+use sim_core::metrics::counterfactual::{Counterfactual, Omitted};
+use sim_core::model::{DockerCommand, Fact, Fault};
 
 /// So many runs may lack the same commands and faults at different times, whatever they cost.
 const ALIKE_MIN: u64 = 3;

@@ -6,10 +6,12 @@ use std::sync::{Arc, OnceLock};
 
 use reports::analysis::profile::{Profile, Withheld};
 use scenarios::profile::Profiles;
-use sim_core::model::command::created::created_services;
-use sim_core::model::setup::by_image::{find_by_image, image_key};
 use sim_core::kernel::{SimDuration, SortedMap};
-use sim_core::model::command::{ClientWait, DockerCommand, ServiceCommand, ServiceCreate, SpecChange, StackCommand, StackDeploy};
+use sim_core::model::command::created::created_services;
+use sim_core::model::command::{
+    ClientWait, DockerCommand, ServiceCommand, ServiceCreate, SpecChange, StackCommand, StackDeploy,
+};
+use sim_core::model::setup::by_image::{find_by_image, image_key};
 use sim_core::model::setup::{ImageProfile, ImageSetup, OnStop, Setup, Stimulus, Traffic};
 use sim_core::model::spec::ContainerSpec;
 use sim_core::model::{HostId, ObjectId, PublishMode, ServiceMode, ServiceSpec, TrafficId};

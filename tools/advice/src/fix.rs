@@ -12,17 +12,18 @@ mod settings;
 
 use reports::analysis::fix::{Edit, EditKind, FixAction, FixStep, ServiceFix, Trend};
 use reports::analysis::places::Place;
-use scenarios::source_map::SourceMap;
+use scenarios::Scenario;
 use scenarios::source_file::SourceValue;
+use scenarios::source_map::SourceMap;
 use sim_core::kernel::SimDuration;
 use sim_core::model::Setup;
-use scenarios::Scenario;
 
 use crate::draft::Draft;
 
 /// The steps that lead from a scenario to its draft.
 pub(crate) fn steps(original: &Scenario, draft: &Draft) -> Vec<FixStep> {
-    let comparison = Comparison { old: &original.setup, new: &draft.setup, draft, map: SourceMap::of(original) };
+    let comparison =
+        Comparison { old: &original.setup, new: &draft.setup, draft, map: SourceMap::of(original) };
     let mut steps = Steps::default();
     commands::compare(&comparison, &mut steps);
     programs::compare(&comparison, &mut steps);

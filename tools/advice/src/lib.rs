@@ -8,7 +8,6 @@
 //! `fix.rs` turns what a trial has changed into edits of the user's files.
 pub mod causes;
 mod change;
-pub mod data_notes;
 mod draft;
 pub mod evidence;
 mod fix;
@@ -23,6 +22,5 @@ mod trial;
 pub use self::change::{Change, ServiceOption, Setting, SettingValue};
 pub use self::draft::Draft;
 pub use self::rules::{RULES, Rule, Symptom};
-pub use self::safety::{DataRisk, keeps_data};
+pub use self::safety::DataRisk;
 pub use self::trial::{Trial, search};
-

@@ -6,12 +6,12 @@
 //! Lost requests have no rows: each rule names the failures that it prevents, and the sentence for each recorded reason is in
 //! `reports/src/wording/request_reasons/repairs.rs`.
 use reports::analysis::absences::AbsenceReason;
-use reports::analysis::repairs::ManualRepair;
 use reports::analysis::profile::Role;
-use sim_core::model::{Fault, Absence, NeedReaction, OomScope};
-use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter, Rejection};
-use sim_core::node::StartFailure;
+use reports::analysis::repairs::ManualRepair;
 use sim_core::metrics::obstacles::UpdateReaction;
+use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter, Rejection};
+use sim_core::model::{Absence, Fault, NeedReaction, OomScope};
+use sim_core::node::StartFailure;
 
 use crate::rules::{Rule, cluster, network, placement, programs, replicas, restarts, updates};
 

@@ -105,9 +105,3 @@ pub fn withheld(risk: DataRisk, profile: &Profile, situation: Situation) -> Opti
         }
     }
 }
-
-/// True if a service has a writable volume or bind mount that is more than configuration or logs, or an image that keeps data.
-#[must_use]
-pub fn keeps_data(setup: &Setup, spec: &ServiceSpec) -> bool {
-    data_of(spec, setup).value.is_protected()
-}

@@ -12,20 +12,20 @@ use std::cell::OnceCell;
 use std::sync::Arc;
 
 use reports::analysis::anomalies::Anomaly;
+use reports::analysis::losses::depends_on_polls;
 use reports::analysis::repairs::{RepairEffect, RepairNote, RepairSubject, RepairVerdict};
 use reports::analysis::roles::Roles;
-use reports::analysis::setbacks::Setback;
-use reports::analysis::losses::depends_on_polls;
 use reports::analysis::run::is_long_run;
+use reports::analysis::setbacks::Setback;
 use reports::{LossCounts, Remedy};
 use scenarios::Scenario;
-use scenarios::runner::further::Purpose;
 use scenarios::budget::work;
 use scenarios::profile::Profiles;
 use scenarios::runner::RunOutcome;
+use scenarios::runner::further::Purpose;
+use sim_core::kernel::SortedMap;
 use sim_core::metrics::counterfactual::Counterfactual;
 use sim_core::model::obstacle::Obstacle;
-use sim_core::kernel::SortedMap;
 
 use self::anomalies::Findings;
 use self::effect::Goal;

@@ -12,8 +12,8 @@ use scenarios::Scenario;
 use scenarios::runner::further::Purpose;
 use scenarios::runner::progress::WithoutRepetitions;
 use scenarios::runner::{RunObserver, RunOutcome};
+use sim_core::kernel::{SimDuration, SortIndirect, SortedMap, SortedSet};
 use sim_core::metrics::time_series::SeriesOptions;
-use sim_core::kernel::{SortIndirect, SimDuration, SortedMap, SortedSet};
 use sim_core::model::{Fact, Failure, ObjectId, Setup, TrafficId};
 use sim_core::record::Keep;
 
@@ -328,8 +328,7 @@ impl Trial {
     pub fn run_with_other_timing(&self) -> Option<RunOutcome> {
         let mut scenario = self.scenario.clone();
         let setup = &mut scenario.setup;
-        match setup.timeline.iter().position(|entry| entry.stimulus.fault().is_some())
-        {
+        match setup.timeline.iter().position(|entry| entry.stimulus.fault().is_some()) {
             Some(first) => {
                 for entry in &mut setup.timeline[first..] {
                     entry.at += FAULT_SHIFT;

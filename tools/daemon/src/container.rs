@@ -4,14 +4,18 @@ mod mounts;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
-use docker_api::{ContainerCreateRequest, EndpointConfig, EndpointIpamConfig, Healthcheck, Nanoseconds, RawHostConfig};
+use docker_api::{
+    ContainerCreateRequest, EndpointConfig, EndpointIpamConfig, Healthcheck, Nanoseconds, RawHostConfig,
+};
 use serde_json::{Map, Value, json};
 use sim_core::View;
-use sim_core::client::{exposed_ports, full_command, has_terminal, with_digest, ContainerDetails, ContainerEndpoint};
 use sim_core::client::programs::command_line;
-use sim_core::model::standalone::{CheckRun, HealthRecord, HostPort, NetworkRequest, Standalone};
+use sim_core::client::{
+    ContainerDetails, ContainerEndpoint, exposed_ports, full_command, has_terminal, with_digest,
+};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::spec::HealthConfig;
+use sim_core::model::standalone::{CheckRun, HealthRecord, HostPort, NetworkRequest, Standalone};
 use sim_core::model::{HostId, Labels, NetworkAttachment, Task};
 
 use self::mounts::MountPoint;

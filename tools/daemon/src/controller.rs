@@ -1,9 +1,11 @@
 //! The Engine API for the controllers of a run. It has the routes of a session, but its reads travel to the leader like writes.
 mod convergence;
 
-use scenarios::cluster::{Cluster, CommandOutput, SimDuration, SimTime};
-use scenarios::cluster::processes::seam::{ApiRequest, ApiResponse, EngineApi, Progress, RequestKind, Transfer};
 use scenarios::cluster::processes::EngineAccess;
+use scenarios::cluster::processes::seam::{
+    ApiRequest, ApiResponse, EngineApi, Progress, RequestKind, Transfer,
+};
+use scenarios::cluster::{Cluster, CommandOutput, SimDuration, SimTime};
 use scenarios::lab;
 use serde_json::{Value, json};
 use sim_core::model::{CommandId, HostId};

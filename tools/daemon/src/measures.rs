@@ -6,9 +6,9 @@ use reports::formats::traffic::traffic_json;
 use scenarios::cluster::{Cluster, SimDuration};
 use scenarios::units;
 use serde_json::{Value, json};
-use sim_core::traffic::RECENT_MAX;
 use sim_core::kernel::Ratio;
 use sim_core::model::{ObjectId, TrafficId};
+use sim_core::traffic::RECENT_MAX;
 
 use crate::http::{Request, Response};
 use crate::session::SessionState;

@@ -28,11 +28,11 @@ use stacks::Client;
 use self::checkpoints::{Checkpoints, Moment};
 use self::script::{Action, Entry, Origin};
 use self::shell::ShellHistory;
-use self::waiting::Waiting;
-use crate::clock::Clock;
 pub(crate) use self::shell::words_of;
 pub(crate) use self::transcript::{Serial, Transcript, TranscriptEntry};
+use self::waiting::Waiting;
 pub(crate) use self::waiting::{DEFAULT_MONITOR, is_changing};
+use crate::clock::Clock;
 
 /// The number of earlier states outside the simulation that are kept. They cannot be replayed.
 const EXTRAS_MAX: usize = 1_000;
@@ -238,7 +238,7 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         let input = input
             .filter(|_| parse_command(self.cluster(), line, None).as_ref() != Ok(&command))
             .map(str::to_owned);
-        let address = lab::adopted_address(self.cluster(), host, &command.command);
+        let address = lab::adopted_address(self.cluster(), host, &command);
         let line = line.to_owned();
         let command = Box::new(command);
         let entry = self.record(Action::Docker { host, address, line, input, command })?;
@@ -398,8 +398,7 @@ impl<Extra: Clone + Default> SessionState<Extra> {
     /// The lines of the scenario's own scripts so far, among the commands of clients.
     fn terminal(&self) -> ShellSession {
         let cluster = self.cluster();
-        let of_scripts =
-            cluster.simulation().view().setup().shell.iter().flat_map(|shell| &shell.exchanges);
+        let of_scripts = cluster.simulation().view().setup().shell.iter().flat_map(|shell| &shell.exchanges);
         let exchanges =
             of_scripts.filter(|line| line.ended <= cluster.now()).chain(self.transcript().exchanges());
         let mut session = ShellSession::default();

@@ -4,16 +4,19 @@ use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use reports::analysis::controllers::{ControllerDefect, RequestSummary};
-use scenarios::cluster::{Cluster, SimDuration, SimTime, millis};
-use scenarios::cluster::processes::seam::{ApiRequest, ApiResponse, EngineApi, Process, Program, Progress, RequestKind, Resume, SharedProgram, Transfer, Yield};
-use scenarios::controllers::DeclaredController;
+use scenarios::Scenario;
 use scenarios::cluster::processes::EngineAccess;
+use scenarios::cluster::processes::seam::{
+    ApiRequest, ApiResponse, EngineApi, Process, Program, Progress, RequestKind, Resume, SharedProgram,
+    Transfer, Yield,
+};
+use scenarios::cluster::{Cluster, SimDuration, SimTime, millis};
+use scenarios::controllers::DeclaredController;
 use serde::{Deserialize, Serialize};
-use sim_core::model::standalone::Phase;
 use sim_core::cluster::view::standalone_containers;
+use sim_core::model::standalone::Phase;
 use sim_core::model::{HostId, Setup};
 use stacks::Client;
-use scenarios::Scenario;
 
 use crate::call::{Action, Container, Order};
 use crate::history::{Delivery, SentOrder};

@@ -4,16 +4,16 @@
 //! checks from that time on.
 use std::cell::LazyCell;
 
-use reports::progress::{self, Unit};
 use reports::locale::Locale;
+use reports::progress::{self, Unit};
 use reports::say;
-use scenarios::yaml::YamlValue;
-use scenarios::runner::progress::run_for_unmet;
 use scenarios::kubernetes::{self, End};
 use scenarios::lab::{self, Exchange, Lab, Printed};
 use scenarios::runner::Verdict;
+use scenarios::runner::progress::run_for_unmet;
+use scenarios::yaml::YamlValue;
 use scenarios::{NameKind, Problem, Scenario, ScenarioErrors, ScenarioOptions, limits};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect};
 use sim_core::model::HostId;
 use stacks::Client;
 

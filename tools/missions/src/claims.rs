@@ -3,9 +3,9 @@ use std::ops::RangeInclusive;
 
 use reports::locale::Locale;
 use reports::say;
+use scenarios::file::shapes::{TextOrTable, YamlText};
 use scenarios::file::{BoundsFile, NumberOrBounds};
 use scenarios::yaml::Spanned;
-use scenarios::file::shapes::{TextOrTable, YamlText};
 use scenarios::{Problem, Scenario};
 use side_by_side::{Comparison, Measure, Value};
 use sim_core::kernel::SimTime;

@@ -1,6 +1,6 @@
 //! The types of a mission file. The parts that belong to a scenario stay YAML, and are read when one is made of them.
-use scenarios::file::{NameList, NumberOrBounds};
 use scenarios::file::shapes::{NamedTable, YamlText, tables};
+use scenarios::file::{NameList, NumberOrBounds};
 use scenarios::yaml::{Spanned, YamlNode};
 
 tables! {

@@ -1,7 +1,7 @@
 //! Missions evaluate the commands of health checks, and accept no solution whose check only might work.
 use scenarios::health_checks::{BY_COMMAND, SETTING, is_unknown};
-use scenarios::yaml::{Spanned, YamlNode, YamlValue};
 use scenarios::lab::Lab;
+use scenarios::yaml::{Spanned, YamlNode, YamlValue};
 
 /// Adds `health_checks: by-command` to the settings of a `cluster`, unless they have that key.
 pub(super) fn evaluate_in(cluster: &mut YamlNode) {

@@ -1,9 +1,9 @@
 //! Turns the text of a mission into a [`Mission`], without simulating anything.
-use scenarios::file::shapes::{FromNode, Mistakes, YamlText};
 use scenarios::file::NameList;
+use scenarios::file::shapes::{FromNode, Mistakes, YamlText};
+use scenarios::parse::tree;
 use scenarios::source::SourceText;
 use scenarios::yaml::{Spanned, YamlNode, YamlPosition};
-use scenarios::parse::tree;
 use scenarios::{Problem, ScenarioErrors, limits, suggest, text_of, units};
 use sim_core::kernel::{SimDuration, SimTime};
 

@@ -1,9 +1,12 @@
 //! Says what a failed expectation saw, in the learner's language.
 use reports::locale::Locale;
 use reports::say;
-use scenarios::runner::progress::Unmet;
 use scenarios::runner::RunOutcome;
-use scenarios::{ClusterCondition, ExpectationSubject, NodeCondition, Replica, RequestCount, Scenario, ServiceCondition, TaskCondition, TrafficCondition, When};
+use scenarios::runner::progress::Unmet;
+use scenarios::{
+    ClusterCondition, ExpectationSubject, NodeCondition, Replica, RequestCount, Scenario, ServiceCondition,
+    TaskCondition, TrafficCondition, When,
+};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::HostId;
 use sim_core::traffic::Tally;

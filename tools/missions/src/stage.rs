@@ -1,7 +1,7 @@
 //! Makes a scenario from the parts of a mission. Each part keeps its place in the mission's file, where errors are shown.
+use scenarios::parse::shape_errors;
 use scenarios::source::SourceText;
 use scenarios::yaml::{Spanned, YamlNode, YamlPosition, YamlValue, to_json};
-use scenarios::parse::shape_errors;
 use scenarios::{Problem, Scenario, ScenarioError, ScenarioErrors, ScenarioOptions, edit, units};
 use serde_json::Value;
 use sim_core::kernel::{SimDuration, SimTime};
@@ -161,7 +161,7 @@ impl<'a> Stage<'a> {
 
     /// An error at a place of the mission.
     pub(super) fn error(&self, place: YamlPosition, problem: Problem, help: &str) -> ScenarioError {
-        ScenarioError { at: self.source().location(place, ""), problem, help: help.to_owned() }
+        ScenarioError::new(self.source().location(place, ""), problem, help.to_owned())
     }
 
     fn timeline(&self) -> impl Iterator<Item = &YamlNode> {

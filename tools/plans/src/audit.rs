@@ -51,13 +51,13 @@ use stacks::{Client, Location, StackFile};
 use self::events::{Event, Kind};
 use self::harm::{Case, Harm, Length};
 use self::model::Model;
-pub(crate) use self::profiles::ProfileText;
-pub(crate) use self::single_node::SingleNode;
 use self::trial::Outcome;
-use crate::error::PlanError;
+use from_stack::error::PlanError;
 use crate::findings::Level;
 use crate::findings::accept::Acceptance;
-use crate::trial::in_parallel;
+use from_stack::trial::in_parallel;
+pub(crate) use self::profiles::ProfileText;
+pub(crate) use self::single_node::SingleNode;
 
 /// The cluster that is audited.
 #[derive(Clone, Copy)]
@@ -107,7 +107,7 @@ pub struct AuditOptions {
     pub engine: LocalEngine,
     /// If set, these flags and the files replace the numbers of nodes.
     #[doc(hidden)]
-    pub cluster: Option<crate::inputs::stated::ClusterFlags>,
+    pub cluster: Option<from_stack::inputs::stated::ClusterFlags>,
 }
 
 impl Default for AuditOptions {

@@ -33,7 +33,7 @@ use self::case::Case;
 pub use self::diagnoses::page;
 
 use crate::findings::Level;
-use crate::trial::in_parallel;
+use from_stack::trial::in_parallel;
 
 /// The most rows whose repairs are tried.
 const TRIED_ROWS_MAX: usize = 20;
@@ -225,7 +225,7 @@ impl Checkup {
             } else {
                 " `swarm-sim doctor` finds others in the cluster, which may be related."
             };
-            sentences.push(crate::words::plain(&format!(
+            sentences.push(from_stack::words::plain(&format!(
                 "The dump shows no problem of {name}{progress}.{others}"
             )));
         }
@@ -258,7 +258,7 @@ impl Checkup {
             .iter()
             .filter(|service| !is_diagnosed(service.name()) && diagnoses::is_paused_at_end(service));
         caveats.extend(paused.filter(|service| service.tasks().any(|task| task.runs())).map(|service| {
-            let name = crate::words::plain(service.name());
+            let name = from_stack::words::plain(service.name());
             let operand = shell::operand(service.name(), "SERVICE");
             format!("The update of {name} is marked as paused, but all its tasks have the new spec. `docker service ps {operand}` shows which have failed.")
         }));

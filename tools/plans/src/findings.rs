@@ -31,13 +31,13 @@ use sim_core::kernel::{SortIndirect, SimDuration, SortedSet};
 use stacks::{Location, Stack};
 
 use self::accept::Accepted;
+use self::kinds::KINDS;
+use from_stack::trial::{NodeReason, RequestLoss, Runs, ServiceOutcome, ServicePlan, full_name};
+use from_stack::words::{full_list, grouped};
 pub use self::advice::{Advice, Setting};
 pub(crate) use self::advice::{in_words, summarize_settings};
 pub(crate) use self::failing::Failing;
-use self::kinds::KINDS;
 pub(crate) use self::witness::{Proof, Witness};
-use crate::trial::{NodeReason, RequestLoss, Runs, ServiceOutcome, ServicePlan, full_name};
-use crate::words::{full_list, grouped};
 
 /// Something that an operator should know.
 #[derive(Clone, Debug)]

@@ -7,33 +7,17 @@
 //! secret.
 //!
 //! The modules have an order: `inputs` < `trial` < `findings` < `doctor` < `plan` and `audit` < `render`.
-mod assumption;
 pub mod audit;
 pub mod doctor;
-pub mod dump;
-mod error;
-mod fields;
 pub mod findings;
 mod fixes;
-pub mod inputs;
 pub mod plan;
 mod render;
-pub mod scenario;
-mod specs;
-mod trial;
-pub mod words;
 
-use docker_commands::unknown;
-pub use error::PlanError;
-pub use fields::{Change, Field};
 pub use findings::accept::{Acceptance, AcceptanceError};
 pub use findings::{Advice, Finding, Level, ReportedFinding, Setting};
-pub use inputs::{Basis, History, Inputs, Neighbour, Question, Target};
-pub use inputs::{relative, stack_name};
 pub use plan::{
     AppliedAdvice, FixedFiles, Plan, PlanOptions, PlanReport, PlanSet, Verdict, fix, plan, plan_report,
     plan_with,
 };
-pub use scenario::{FirstScenario, first_scenario, first_scenario_with};
-pub use trial::{Action, NodeMemory, NodeReason, RequestLoss, ServicePlan, WhatIf};
-
+pub use from_stack::inputs::Inputs;

@@ -22,17 +22,17 @@ use sim_core::model::setup::{OnStop, Ties, image_name};
 pub use self::fix::{AppliedAdvice, FixedFiles, fix, metered_fix};
 pub use self::report::{PlanReport, PlanSet};
 pub(crate) use self::report::{is_calm, merged};
-use crate::assumption::Assumption;
+use from_stack::assumption::Assumption;
 use crate::doctor::Diagnosis;
-use crate::error::PlanError;
+use from_stack::error::PlanError;
 use crate::findings::accept::{Acceptance, Accepted};
 use crate::findings::kinds::refused;
 use crate::findings::{self, Evidence, Finding, Level, ReportedFinding, baseline, reach, unchanged, weight};
-use crate::inputs::assumed::NodeSize;
-use crate::inputs::{Basis, Inputs, Prepared, Question, Target};
-use crate::trial::exits::fails_unseen;
-use crate::trial::{Action, NodeMemory, Outcome, Runs, ServicePlan, Trial, WhatIf, full_name, what_if};
-use crate::words::{distinct, key, list, plain, span};
+use from_stack::inputs::assumed::NodeSize;
+use from_stack::inputs::{Basis, Inputs, Prepared, Question, Target};
+use from_stack::trial::exits::fails_unseen;
+use from_stack::trial::{Action, NodeMemory, Outcome, Runs, ServicePlan, Trial, WhatIf, full_name, what_if};
+use from_stack::words::{distinct, key, list, plain, span};
 
 /// The largest number of runs.
 const RUNS_MAX: u64 = 20;

@@ -1,7 +1,7 @@
 //! The assumptions behind the cluster that was generated for a stack.
 
-use reports::wording::time::rounded_span;
 use reports::phrases::{joined, list};
+use reports::wording::time::rounded_span;
 use scenarios::{Scenario, health_checks, known_images};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 

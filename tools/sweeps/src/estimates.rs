@@ -9,8 +9,8 @@ use scenarios::Scenario;
 use scenarios::rare_failures::{RareFailures, WeightedPeriod};
 use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
 use sim_core::Recording;
-use sim_core::metrics::impact::ServiceImpact;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
+use sim_core::metrics::impact::ServiceImpact;
 
 use crate::metrics::{
     AVAILABILITY, DATA_NEEDED, DOWNTIME, FAILURE_RATE, Metric, Metrics, PERIODIC, Subject, UNAVAILABLE,

@@ -56,4 +56,3 @@ pub use {
     survive::{Survival, Unit},
     sweep::{Sweep, SweepError},
 };
-

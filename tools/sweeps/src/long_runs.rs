@@ -4,9 +4,9 @@ mod nines;
 mod tests;
 
 use reports::document::{Block, Language};
-use reports::wording::time::rounded_span;
 use reports::phrases::joined;
-use sim_core::kernel::{SortIndirect, SimDuration};
+use reports::wording::time::rounded_span;
+use sim_core::kernel::{SimDuration, SortIndirect};
 
 use crate::estimates::{OUTLASTS_REPAIR, OVERLAP_SECONDS, OVERLAP_SHARE};
 use crate::format::{percent, printable};

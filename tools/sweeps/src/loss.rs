@@ -5,8 +5,8 @@ use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use reports::counted;
 use reports::document::{Block, terminal};
 use scenarios::Scenario;
-use scenarios::cluster::SimDuration;
 use scenarios::budget::Meter;
+use scenarios::cluster::SimDuration;
 use sim_core::kernel::SortedMap;
 use trials::{Base, Impact, Recovery, Trial, whole_seconds};
 

@@ -10,8 +10,8 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use scenarios::runner::RunOutcome;
-use sim_core::metrics::impact::LatencyRise;
 use sim_core::kernel::{Ratio, SimDuration, SortedSet};
+use sim_core::metrics::impact::LatencyRise;
 use sim_core::metrics::{Label, METRICS, MetricKind, TaskEntry, keys};
 use sim_core::model::TaskState;
 

@@ -4,9 +4,8 @@ use std::sync::{Mutex, PoisonError};
 
 use rayon::iter::{ParallelBridge, ParallelIterator};
 use reports::analysis::untested::Untested;
-use scenarios::runner::{Alike, families};
 use scenarios::Scenario;
-use storms;
+use scenarios::runner::{Alike, families};
 use sim_core::kernel::SortedMap;
 use sim_core::model::Sabotage;
 
@@ -165,7 +164,8 @@ fn rows_of_seed(
     seed: u64,
 ) -> SeedRuns {
     if let Some(minutes) = sweep.storm_minutes() {
-        let report = storm::report_of(storm::StormPlan::with_scheduling(seed, minutes), Sabotage::default());
+        let report =
+            storms::report_of(storms::StormPlan::with_scheduling(seed, minutes), Sabotage::default());
         return SeedRuns { rows: vec![Row::of_storm(seed, &report)], untested: Vec::new(), has_tasks: true };
     }
     let mut rows: Vec<Option<Row>> = vec![None; cells.len()];

@@ -62,7 +62,9 @@ pub(crate) fn serves(cluster: &Cluster, service: &str) -> bool {
     let view = cluster.simulation().view();
     let Some(stored) = view.store().and_then(|store| store.service_by_name(service)) else { return true };
     let gets_requests = view.setup().traffic.iter().any(|source| source.service == service);
-    stored.spec.mode.is_job() || reports::analysis::roles::role_of(&[&stored.spec], gets_requests, view.setup()).value == Role::Serves
+    stored.spec.mode.is_job()
+        || reports::analysis::roles::role_of(&[&stored.spec], gets_requests, view.setup()).value
+            == Role::Serves
 }
 
 fn waits_for_node(cluster: &Cluster, service: &str) -> bool {

@@ -5,8 +5,8 @@ pub mod updates;
 
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use scenarios::Scenario;
-use scenarios::cluster::SimDuration;
 use scenarios::budget::work;
+use scenarios::cluster::SimDuration;
 use sim_core::kernel::SortedSet;
 use sim_core::model::ServiceMode;
 use trials::{Base, Trial};

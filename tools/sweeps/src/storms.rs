@@ -3,8 +3,8 @@ use std::collections::BTreeMap;
 use std::fmt::Display;
 
 use reports::counted;
-use storms::{Excuse, StormReport, Waiver};
 use sim_core::invariants::{Exception, scheduling_invariants};
+use storms::{Excuse, StormReport, Waiver};
 
 use crate::rows::Row;
 use crate::storm_activity;
@@ -129,8 +129,8 @@ fn section<R: Display>(heading: &str, reasons: &[R], key_of: fn(&R) -> String, r
 
 #[cfg(test)]
 mod tests {
-    use storms::report;
     use sim_core::model::Sabotage;
+    use storms::report;
 
     use super::*;
 

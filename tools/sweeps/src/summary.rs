@@ -8,8 +8,8 @@ pub(crate) mod ties;
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
 
-use reports::document::Block;
 use reports::analysis::untested::Untested;
+use reports::document::Block;
 use reports::phrases::joined;
 use reports::{counted, csv_cell};
 use sim_core::model::setup::PlacementStrategy;

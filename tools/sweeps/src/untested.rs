@@ -1,7 +1,7 @@
 //! What the runs of a sweep have not tested, as one list.
 use reports::Text;
-use reports::formats::untested::{UNTESTED_MAX, untested_section};
 use reports::analysis::untested::{Untested, UntestedKind};
+use reports::formats::untested::{UNTESTED_MAX, untested_section};
 use reports::locale::Locale;
 use serde_json::Value;
 use sim_core::kernel::SortedMap;

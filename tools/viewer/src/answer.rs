@@ -12,8 +12,8 @@
 //!
 //! `live.rs`, `missions.rs` and `levels.rs` have further questions. `add` is a list of entries for the timeline, and `lang` the language of the run's sentences. If something is wrong, the answer is `{"problem"}`.
 use reports::locale::Locale;
-use scenarios::load::parse_without;
 use scenarios::lessons::{Language, Lesson, all};
+use scenarios::load::parse_without;
 use scenarios::{ScenarioErrors, ScenarioOptions, lab, library};
 use serde::Deserialize;
 use serde_json::{Value, json};

@@ -9,7 +9,9 @@
 //! Calls and answers are the lines of JSON that a program in a terminal reads and writes. An answer of null is a timeout.
 use std::sync::{Mutex, PoisonError};
 
-use levels::{ANSWER_CALL, Answer, CASES, LEVELS, Language, Level, Progress, SILENCE, STARTER, Step, Test, Verdict};
+use levels::{
+    ANSWER_CALL, Answer, CASES, LEVELS, Language, Level, Progress, SILENCE, STARTER, Step, Test, Verdict,
+};
 use reports::locale::Locale;
 use reports::say;
 use serde::Deserialize;

@@ -11,14 +11,13 @@ mod missions;
 mod pasted;
 mod runs;
 
-use base64::prelude::{BASE64_STANDARD, Engine};
-use miniz_oxide::deflate::compress_to_vec;
 pub use answer::answer;
+use base64::prelude::{BASE64_STANDARD, Engine};
 pub use levels::SANDBOX;
 pub use live::Sessions;
-pub use runs::{RunSource, first_run, first_run_in};
+use miniz_oxide::deflate::compress_to_vec;
 use reports::formats::document::report::Report;
-
+pub use runs::{RunSource, first_run, first_run_in};
 
 /// The bundled page, with a place for its data.
 pub const PAGE: &str = include_str!("../assets/page.html");

@@ -11,9 +11,9 @@ use std::sync::{Mutex, PoisonError};
 
 use reports::formats::page::Json;
 use reports::locale::Locale;
-use scenarios::runner::live::LiveRun;
 use scenarios::entries::WrittenEntry;
 use scenarios::lab::Exchange;
+use scenarios::runner::live::LiveRun;
 use scenarios::{ScenarioErrors, edit, reporting};
 use serde::Deserialize;
 use serde_json::{Value, json};

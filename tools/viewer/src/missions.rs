@@ -5,9 +5,9 @@
 //! | `{"ask": "missions", "lang"}` | `{"chapters": [{"title", "missions": [{"number", "position", "name", "title"}]}]}` |
 //! | `{"ask": "mission", "name" or "text", "lang"}` | its texts and its two scenarios, without its solution |
 //! | `{"ask": "check", "name" or "text", "add", "lang"}` | whether the lines in `add` reach its goal, and what failed |
-use reports::locale::Locale;
 use missions::course::{self, CHAPTERS, Entry};
 use missions::{CheckResult, Mission, Opening, RUNS, Step};
+use reports::locale::Locale;
 use scenarios::{limits, units};
 use serde::Deserialize;
 use serde_json::json;

@@ -1,8 +1,8 @@
 //! Runs scenarios for the page.
 use std::sync::{Arc, LazyLock};
 
-use reports::formats::page::{Json, page_data};
 use reports::analysis::answer::RunAnswer;
+use reports::formats::page::{Json, page_data};
 use reports::locale::Locale;
 use reports::{PageView, ScenarioInfo};
 use scenarios::entries::WrittenEntry;

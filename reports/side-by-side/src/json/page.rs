@@ -3,7 +3,7 @@
 
 use kubernetes::PodId;
 use serde_json::{Value as Json, json};
-use sim_core::kernel::{SortIndirect, SimTime, SortedMap};
+use sim_core::kernel::{SimTime, SortIndirect, SortedMap};
 
 use super::{History, notes, system, value};
 use crate::sides::{Series, ServiceRun, Side};

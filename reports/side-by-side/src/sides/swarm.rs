@@ -2,12 +2,16 @@
 mod stopping;
 
 use sim_core::Recording;
-use sim_core::model::{Fault, Setup, BackendEvent, CommandId, ContainerEvent, Fact, FactRecord, FailureCause, HostId, NodeId, NodeState, ServiceId, ServiceMode, ServiceSpec, TaskId, TaskSpec, TaskState, TrafficId, UpdateState};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::{Label, keys};
 use sim_core::model::details::ErrorKind;
 use sim_core::model::setup::{Start, SwarmPart};
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
+use sim_core::model::{
+    BackendEvent, CommandId, ContainerEvent, Fact, FactRecord, FailureCause, Fault, HostId, NodeId,
+    NodeState, ServiceId, ServiceMode, ServiceSpec, Setup, TaskId, TaskSpec, TaskState, TrafficId,
+    UpdateState,
+};
 use sim_core::record::Existence;
 
 use super::{ServiceRun, Side, SourceRun, Update};
@@ -36,13 +40,10 @@ fn without_leader(setup: &Setup, recording: &Recording) -> Vec<SimTime> {
     let mut leaderless_since = None;
     let mut times = Vec::new();
     for record in &recording.facts {
-        let stops_leader = recording.record.fact.fault().is_some_and(|fault| {
+        let stops_leader = record.fact.fault().is_some_and(|fault| {
             let stops = matches!(
                 fault,
-                Fault::Crash { .. }
-                    | Fault::LoseDisk { .. }
-                    | Fault::Kill { .. }
-                    | Fault::Stop { .. }
+                Fault::Crash { .. } | Fault::LoseDisk { .. } | Fault::Kill { .. } | Fault::Stop { .. }
             );
             stops && leader.is_some_and(|host| fault.hosts().contains(&host))
         });
@@ -228,10 +229,8 @@ impl<'a> Reader<'a> {
                 if std::mem::replace(&mut self.has_had_leader, true) && time > SimTime::ZERO =>
             {
                 let fault = self.recording.fault_behind(record.id).map(|origin| &*origin.kind);
-                let is_loss = matches!(
-                    fault,
-                    Some(Fault::Crash { .. } | Fault::Kill { .. } | Fault::Cut { .. })
-                );
+                let is_loss =
+                    matches!(fault, Some(Fault::Crash { .. } | Fault::Kill { .. } | Fault::Cut { .. }));
                 let rule = if is_loss { ": managers wait 10 to 20 s for a leader" } else { "" };
                 Some(
                     Sentence::new(census.names().host(*host), IS, format!(" elected{rule}"))

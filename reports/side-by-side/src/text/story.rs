@@ -2,7 +2,7 @@
 use reports::{Text, Tone, counted, width};
 use sim_core::kernel::SimTime;
 
-use super::{GAP, wrap_hanging};
+use super::{GAP, wrap};
 use crate::Comparison;
 use crate::words::{Line, System, Weight, rounded, time};
 
@@ -121,7 +121,7 @@ fn truncate(line: &str, columns: usize) -> String {
 fn two_columns(moment: &[Line], column: usize) -> Vec<String> {
     let [left, right] = System::BOTH.map(|system| {
         let lines = moment.iter().filter(|line| line.system == Some(system));
-        lines.flat_map(|line| wrap_hanging(&line.text, column)).collect::<Vec<String>>()
+        lines.flat_map(|line| wrap(&line.text, column, 2)).collect::<Vec<String>>()
     });
     let row = |number: usize| {
         let left = left.get(number).map_or("", String::as_str);
@@ -133,6 +133,6 @@ fn two_columns(moment: &[Line], column: usize) -> Vec<String> {
 
 fn one_column(line: &Line, room: usize) -> Vec<String> {
     let system = if line.system == Some(System::Swarm) { "swarm" } else { "k8s" };
-    let rows = wrap_hanging(&line.text, room - 7).into_iter().enumerate();
+    let rows = wrap(&line.text, room - 7, 2).into_iter().enumerate();
     rows.map(|(number, row)| format!("{:7}{row}", if number == 0 { system } else { "" })).collect()
 }

@@ -2,7 +2,10 @@
 //! story shows the command.
 use kubernetes::setup::{Action, Command};
 use reports::{Tone, phrases};
-use sim_core::model::command::{ContainerCommand, LabelChange, NodeChange, NodeCommand, NodeReference, STACK_LABEL, ServiceCommand, ServiceCreate, SpecChange, StackCommand, SwarmCommand, UpdateConfigChange, scale};
+use sim_core::model::command::{
+    ContainerCommand, LabelChange, NodeChange, NodeCommand, NodeReference, STACK_LABEL, ServiceCommand,
+    ServiceCreate, SpecChange, StackCommand, SwarmCommand, UpdateConfigChange, scale,
+};
 use sim_core::model::details::{CommandDetails, ErrorKind, ObjectKind};
 use sim_core::model::{CommandId, DockerCommand, HostId, NodeRole, UpdateConfig};
 
@@ -55,13 +58,12 @@ impl Translator<'_> {
     /// Translates the command that a client on `host` has sent, and adds it to the story unless it only reads or is
     /// skipped.
     pub(super) fn command(&mut self, id: CommandId, host: HostId, line: &str) {
-        let swarm = self.swarm;
         let recording = self.recording;
         let Some(command) = recording.census.names().command(id) else { return };
         let sent = self.judge(host, line, recording.command_details(id));
         let steps_before = self.output.setup.steps.len();
         self.reason = phrases::typed(line).into();
-        self.addresses.extend(swarm.adopted_addresses.get(&id).map(|address| (host, *address)));
+        self.addresses.extend(self.adoptions.get(&id).map(|address| (host, *address)));
         let is_shown = match command {
             DockerCommand::Node(NodeCommand::Replace { node, spec }) if !sent.is_rejected => {
                 let Some(host) = self.host_of(node, host) else { return };
@@ -80,9 +82,7 @@ impl Translator<'_> {
                 true
             }
             DockerCommand::Volume(_) => self.skip_command("`docker volume`"),
-            DockerCommand::Local(_) => {
-                self.skip_command("`docker run`, bridge networks and images")
-            }
+            DockerCommand::Local(_) => self.skip_command("`docker run`, bridge networks and images"),
             DockerCommand::Service(command) => self.service_command(command, &sent),
             DockerCommand::Stack(command) => self.stack_command(command, &sent),
             DockerCommand::Node(command) => self.node_command(command, &sent),
@@ -90,7 +90,9 @@ impl Translator<'_> {
             DockerCommand::Container(command) => self.container_command(command, &sent),
             DockerCommand::Network(_) => self.skip_command("`docker network`"),
             DockerCommand::File(_) => self.skip_command("`docker secret` and `docker config`"),
-            DockerCommand::Info | DockerCommand::FormattedInfo(_) | DockerCommand::Version(_)
+            DockerCommand::Info
+            | DockerCommand::FormattedInfo(_)
+            | DockerCommand::Version(_)
             | DockerCommand::ContainerList { .. } => false,
         };
         if self.output.setup.steps.len() > steps_before {
@@ -249,6 +251,8 @@ impl Translator<'_> {
             NodeCommand::Promote { nodes } => (&nodes[..], role(NodeRole::Manager)),
             NodeCommand::Demote { nodes } => (&nodes[..], role(NodeRole::Worker)),
             NodeCommand::Remove { nodes, .. } => (&nodes[..], None),
+            // One that was accepted has been translated before.
+            NodeCommand::Replace { .. } => return true,
             NodeCommand::List(_) | NodeCommand::Tasks { .. } | NodeCommand::Inspect { .. } => {
                 return false;
             }
@@ -294,6 +298,7 @@ impl Translator<'_> {
             // The node follows from its fact.
             SwarmCommand::Init { .. } | SwarmCommand::Join { .. } => return false,
             SwarmCommand::Update(_)
+            | SwarmCommand::Replace(_)
             | SwarmCommand::UnlockKey { .. }
             | SwarmCommand::Unlock { .. }
             | SwarmCommand::JoinToken { .. }

@@ -2,9 +2,8 @@
 
 use kubernetes::setup::{Action, Command, Place, Victim};
 use reports::{Tone, on_one_line};
-use sim_core::model::{Fault, self, ContainerEvent, Fact, HostId};
-use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::model::{self, ContainerEvent, Fact, Fault, HostId};
 
 use super::Translator;
 use super::nodes::node_of;

@@ -1,7 +1,6 @@
 //! What gets no figures under Kubernetes, and why.
 
 use reports::{on_one_line, phrases};
-use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::SortedSet;
 
 use super::notes::Notes;

@@ -1,12 +1,15 @@
 //! The spec of a task becomes a pod template, and the behaviour of its image a program.
 use kubernetes::setup::{Exit, OnSignal, Probes, Program, Requirement, Template};
-use sim_core::model::program::check::CheckVerdict;
 use sim_core::kernel::{Digest, SimDuration};
 use sim_core::model::constraint::Operator;
 use sim_core::model::image::ImageReference;
+use sim_core::model::program::check::CheckVerdict;
 use sim_core::model::setup::{HealthBehaviour, HostSetup, ImageProfile, OnStop};
 use sim_core::model::spec::{HealthConfig, MountKind};
-use sim_core::model::{ContainerSpec, HostId, LOCAL_DRIVER, PublishMode, ServiceMode, ServiceSpec, Storage, TaskSpec, TransportProtocol};
+use sim_core::model::{
+    ContainerSpec, HostId, LOCAL_DRIVER, PublishMode, ServiceMode, ServiceSpec, Storage, TaskSpec,
+    TransportProtocol,
+};
 
 use super::Translator;
 use super::nodes::{label_of, node_of, resources};
@@ -158,7 +161,6 @@ impl Translator<'_> {
     /// How the container of `task` behaves on a host with this `profile`: its pull, start, health, answers and end.
     fn program(&self, task: &TaskSpec, profile: &ImageProfile, check: Option<&HealthConfig>) -> Program {
         let container = &task.container;
-        let behaviour = self.swarm.program(&task.container.image);
         let mut program = Program::new(profile.prepare + profile.start, profile.stop);
         let is_always_pulled = ImageReference::parse(&container.image)
             .is_some_and(|image| !image.has_digest() && image.tagged() == image.name().tagged());
@@ -178,7 +180,7 @@ impl Translator<'_> {
         };
         program.ports = server.ports.as_ref().map(|ports| ports.iter().filter_map(tcp).collect());
         program.stop = program.stop.filter(|_| !profile.ignores_stop);
-        program.on_signal = match behaviour.on_stop {
+        program.on_signal = match self.swarm.on_stop_of(&container.image) {
             OnStop::Die => OnSignal::Dies,
             OnStop::Finish => OnSignal::Finishes,
             OnStop::KeepServing | _ => OnSignal::KeepsServing,
@@ -191,12 +193,11 @@ impl Translator<'_> {
     /// program exits.
     fn earliest_exit(&self, task: &TaskSpec, profile: &ImageProfile) -> Option<Exit> {
         let container = &task.container;
-        let behaviour = self.swarm.program(&container.image);
         let natural_exit = profile.exit.or_else(|| self.swarm.images.natural_end(container));
         let cannot_start = profile.missing_user(container).or(profile.missing_program(container));
         let limit =
             task.resources.as_ref().and_then(|resources| resources.limits).map(|limits| limits.memory_bytes);
-        let memory = Some(behaviour.memory).filter(|memory| !memory.in_child);
+        let memory = Some(self.swarm.memory_of(&container.image)).filter(|memory| !memory.in_child);
         let outgrows =
             limit.filter(|limit| *limit > 0).and_then(|limit| memory?.time_to_exceed(limit.unsigned_abs()));
         let exits = [
@@ -294,20 +295,19 @@ impl Translator<'_> {
     fn note_unmodelled_features(&mut self, spec: &ServiceSpec) {
         let name = &spec.annotations.name;
         let container = &spec.task.container;
-        let behaviour = self.swarm.program(&container.image);
         let mounts = || container.mounts.iter().filter(|mount| mount.kind != MountKind::Tmpfs);
         let texts =
             container.env.iter().chain([&container.hostname]).chain(mounts().map(|mount| &mount.source));
         let missing = [
             (mounts().next().is_some() || self.declares_data(spec), "volumes, mounts and their data"),
             (texts.into_iter().any(|text| text.contains("{{")), "templates such as `{{.Task.Slot}}`"),
-            (!behaviour.needs.is_empty(), "what a program needs from other services"),
-            (!behaviour.memory.is_none(), "nodes that run out of memory"),
+            (!self.swarm.needs_of(&container.image).is_empty(), "what a program needs from other services"),
+            (!self.swarm.memory_of(&container.image).is_none(), "nodes that run out of memory"),
         ];
         for (_, what) in missing.into_iter().filter(|(is_set, _)| *is_set) {
             self.output.left_out.add(what, name);
         }
-        if behaviour.proxy.is_some() {
+        if self.swarm.proxy_of(&container.image).is_some() {
             self.withhold_service("proxies and their routes", name);
         }
         if mounts().any(|mount| mount.kind == MountKind::Cluster) {

@@ -2,7 +2,6 @@
 
 use kubernetes::traffic::{Origin, Traffic};
 use reports::Tone;
-use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::setup::{self, Load, ServerBehaviour};
 use sim_core::model::{EndpointMode, TrafficId};

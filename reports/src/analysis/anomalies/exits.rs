@@ -1,9 +1,9 @@
 //! Servers that have exited with code 0, and that their restart condition leaves stopped.
 //!
 //! The record of obstacles takes such a replica for done, so only the role of its service shows that it is missing.
-use sim_core::record::restart_loops::Replica;
 use sim_core::kernel::SortedMap;
 use sim_core::model::{ServiceId, TaskId, TaskState};
+use sim_core::record::restart_loops::Replica;
 use sim_core::{Recording, RestartRefusal, View};
 
 use super::work::final_refusal;

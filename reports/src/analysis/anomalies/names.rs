@@ -1,8 +1,8 @@
 //! Names that lead to several services, because those share a network and an alias.
 use sim_core::Recording;
-use sim_core::kernel::{SortIndirect, SimTime, SortedMap};
-use sim_core::model::setup::by_image::find_by_image;
+use sim_core::kernel::{SimTime, SortIndirect, SortedMap};
 use sim_core::model::command::STACK_LABEL;
+use sim_core::model::setup::by_image::find_by_image;
 use sim_core::model::{Fact, NetworkId, ObjectId, ServiceSpec, TrafficId};
 use sim_core::record::Existence;
 

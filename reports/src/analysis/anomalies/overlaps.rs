@@ -3,12 +3,15 @@ use std::cell::OnceCell;
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::metrics::obstacles::UpdateOutcome;
 use sim_core::invariants::Exception;
-use sim_core::model::{Fault, DataEvent, Fact, FactId, FactRecord, HostId, NodeId, NodeState, ServiceId, ServiceMode, TaskId, TaskState, UpdateState};
-use sim_core::record::restart_loops::Replica;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::metrics::obstacles::UpdateOutcome;
 use sim_core::model::setup::Setup;
+use sim_core::model::{
+    DataEvent, Fact, FactId, FactRecord, Fault, HostId, NodeId, NodeState, ServiceId, ServiceMode, TaskId,
+    TaskState, UpdateState,
+};
+use sim_core::record::restart_loops::Replica;
 
 use super::{Anomaly, AnomalyKind, has_data};
 use crate::Run;

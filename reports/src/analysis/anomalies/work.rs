@@ -1,9 +1,9 @@
 //! The work of a program that is meant to end, if it was cut off or has failed for good.
-use sim_core::record::restart_loops::Replica;
+use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::metrics::obstacles::{Gap, GapEnd, TaskFailure};
 use sim_core::model::obstacle::Obstacle;
-use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::{FactId, HostId, TaskId, TaskState};
+use sim_core::record::restart_loops::Replica;
 use sim_core::{Recording, RestartRefusal};
 
 use super::{Anomaly, AnomalyKind};

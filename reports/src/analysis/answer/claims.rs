@@ -2,8 +2,8 @@
 use std::ops::RangeInclusive;
 
 use sim_core::Recording;
-use sim_core::metrics::obstacles::Recovery;
 use sim_core::kernel::SimTime;
+use sim_core::metrics::obstacles::Recovery;
 use sim_core::model::{CommandId, HostId, TrafficId};
 
 use super::findings::{Finding, RootCause};

@@ -3,10 +3,13 @@ use std::mem::discriminant;
 use std::sync::Arc;
 
 use sim_core::Recording;
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
+use sim_core::model::command::{
+    ContainerCommand, DockerCommand, FileCommand, NetworkCommand, NodeCommand, ServiceCommand, StackCommand,
+    SwarmCommand, VolumeCommand,
+};
+use sim_core::model::details::{Action, ErrorReason, ObjectKind, Precondition};
 use sim_core::model::obstacle::Obstacle;
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
-use sim_core::model::command::{ContainerCommand, DockerCommand, FileCommand, NetworkCommand, NodeCommand, ServiceCommand, StackCommand, SwarmCommand, VolumeCommand};
-use sim_core::model::details::{ErrorReason, ObjectKind, Precondition};
 use sim_core::model::setup::Stimulus;
 use sim_core::model::{CommandId, Fact, FactId, FactRecord, HostId, Subject};
 
@@ -157,8 +160,7 @@ fn is_update(command: CommandId, recording: &Recording) -> bool {
 
 /// All commands in order, except those of scripts, which have their transcript.
 pub(super) fn of_timeline(run: &Run<'_>) -> Vec<CommandRun> {
-    let exchanges =
-        run.view.setup().shell.as_ref().map_or(&[][..], |session| &session.exchanges);
+    let exchanges = run.view.setup().shell.as_ref().map_or(&[][..], |session| &session.exchanges);
     let is_of_script = |time: SimTime| {
         let begun = exchanges.partition_point(|exchange| exchange.at <= time);
         exchanges[..begun].last().is_some_and(|exchange| time <= exchange.ended)
@@ -272,7 +274,9 @@ pub(super) fn only_reads(command: CommandId, run: &Run<'_>) -> bool {
         DockerCommand::File(command) => {
             matches!(command, FileCommand::List(..) | FileCommand::Inspect { .. })
         }
-        DockerCommand::Volume(command) => matches!(command, VolumeCommand::List(_) | VolumeCommand::Inspect { .. }),
+        DockerCommand::Volume(command) => {
+            matches!(command, VolumeCommand::List(_) | VolumeCommand::Inspect { .. })
+        }
         DockerCommand::Local(_) => false,
         DockerCommand::Stack(command) => {
             !matches!(command, StackCommand::Deploy(_) | StackCommand::Remove { .. })

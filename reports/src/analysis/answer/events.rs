@@ -4,10 +4,10 @@ use std::mem::discriminant;
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
-use sim_core::model::obstacle::ObstacleKind;
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::metrics::obstacles::UpdateOutcome;
 use sim_core::model::command::{DockerCommand, NetworkCommand, ServiceCommand};
+use sim_core::model::obstacle::ObstacleKind;
 use sim_core::model::{Availability, Fact, FactId, HostId, NodeId, NodeState, ServiceId, ServiceSpec};
 
 use super::{Finding, RunAnswer, commands};

@@ -3,9 +3,9 @@ use std::mem::discriminant;
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::model::obstacle::{Obstacle, ObstacleKind, Rejection};
 use sim_core::invariants::Exception;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::model::obstacle::{Obstacle, ObstacleKind, Rejection};
 use sim_core::model::{FactId, HostId, ObjectId, ServiceId, TrafficId};
 
 use super::commands::{CommandRun, distinct_entries};

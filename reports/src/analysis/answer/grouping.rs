@@ -4,9 +4,9 @@ use std::mem::discriminant;
 
 use sim_core::Recording;
 use sim_core::invariants::Exception;
-use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::kernel::SortedMap;
 use sim_core::model::NeedReaction;
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 
 use super::claims::Claim;
 use super::commands::{CommandRun, distinct_entries};

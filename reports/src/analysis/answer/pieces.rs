@@ -3,8 +3,8 @@
 //! An incident has one trigger, but may have several root causes: a crash costs some requests, leaves the data of one service
 //! behind, and another service finds no node.
 use sim_core::Recording;
-use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::kernel::SortedSet;
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::model::{OomScope, ServiceId};
 
 use super::findings::{Finding, RootCause, TOLD_DOWNTIME};

@@ -1,7 +1,7 @@
 //! Clients that cannot reach a service because of its ports or networks.
 use sim_core::Recording;
-use sim_core::model::setup::by_image::has_image_key;
 use sim_core::kernel::SimTime;
+use sim_core::model::setup::by_image::has_image_key;
 use sim_core::model::setup::{Origin, Traffic};
 use sim_core::model::{Fact, FactRecord, Failure, ObjectId, PortConfig, RequestsFailed, ServiceSpec};
 use sim_core::proxy::Reviewer;
@@ -62,10 +62,11 @@ pub(super) fn lacks_access(failed: &RequestsFailed, time: SimTime, recording: &R
 /// Whether the labels of a service ask for the requests that a source sends to a proxy. None if it sends to no proxy.
 pub(crate) fn has_route(spec: &ServiceSpec, source: &Traffic, recording: &Recording) -> Option<bool> {
     let container = &recording.specs.until(&source.service, recording.ended).next_back()?.task.container;
-    let declared =
-        Reviewer::new(recording.setup.proxy_of(&container.image)?, container).declared(&spec.annotations.labels);
+    let declared = Reviewer::new(recording.setup.proxy_of(&container.image)?, container)
+        .declared(&spec.annotations.labels);
     Some(
-        extensions
+        recording
+            .setup
             .urls
             .get(&source.name)
             .is_some_and(|url| declared.routes.iter().any(|route| route.may_match(url))),

@@ -3,11 +3,11 @@ use std::cell::LazyCell;
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::traffic::{LatencyHistogram, Counts, Tally};
-use sim_core::metrics::impact::is_from_users;
-use sim_core::metrics::counterfactual::{Counterfactual, StepLatencies};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::metrics::counterfactual::{Counterfactual, StepLatencies};
+use sim_core::metrics::impact::is_from_users;
 use sim_core::model::{Failure, FailureCause, ObjectId, RequestsFailed, TrafficId};
+use sim_core::traffic::{Counts, LatencyHistogram, Tally};
 
 use super::seconds::Seconds;
 

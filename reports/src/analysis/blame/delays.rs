@@ -4,7 +4,7 @@
 //! fault, and the experiments decide.
 
 use sim_core::Recording;
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap};
 use sim_core::metrics::impact::{LatencyRise, RequestOutcomes};
 use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::model::{Fact, ObjectId, TrafficId};

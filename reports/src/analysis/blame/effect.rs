@@ -1,6 +1,6 @@
 //! What an entry is blamed for, in a form that can be measured in any run of the scenario.
-use sim_core::metrics::counterfactual::Counterfactual;
 use sim_core::kernel::SimTime;
+use sim_core::metrics::counterfactual::Counterfactual;
 use sim_core::model::ObjectId;
 
 use super::affected::{AffectedRequests, Measure, SHIFT_MAX, sent_in};

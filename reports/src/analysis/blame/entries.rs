@@ -1,10 +1,12 @@
 //! The commands and faults that an experiment can leave out. The others set the cluster up.
 
 use sim_core::Recording;
+use sim_core::kernel::{SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::metrics::impact::is_from_users;
-use sim_core::kernel::{SortIndirect, SimTime, SortedMap, SortedSet};
 use sim_core::model::command::{NodeChange, NodeCommand, ServiceCommand, StackCommand, SwarmCommand};
-use sim_core::model::{Availability, CommandId, DockerCommand, Fact, FactId, FactRecord, ObjectId, Subject, TaskState, TrafficId};
+use sim_core::model::{
+    Availability, CommandId, DockerCommand, Fact, FactId, FactRecord, ObjectId, Subject, TaskState, TrafficId,
+};
 use sim_core::record::Existence;
 
 use super::target::target;
@@ -126,8 +128,10 @@ fn may_change_without_fact(record: &FactRecord, recording: &Recording) -> bool {
         !objects.faults().before(record.id).is_empty() && is_change(command, record.time, recording);
     let removes_labels =
         node_change(record, recording).is_some_and(|change| !change.labels.remove.is_empty());
-    let updates_swarm =
-        matches!(objects.names().command(command), Some(DockerCommand::Swarm(SwarmCommand::Update(_) | SwarmCommand::Replace(_))));
+    let updates_swarm = matches!(
+        objects.names().command(command),
+        Some(DockerCommand::Swarm(SwarmCommand::Update(_) | SwarmCommand::Replace(_)))
+    );
     may_be_thwarted || removes_labels || updates_swarm
 }
 

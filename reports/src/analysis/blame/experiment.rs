@@ -7,8 +7,8 @@ mod load;
 use std::sync::{Mutex, PoisonError};
 
 use sim_core::Recording;
-use sim_core::metrics::counterfactual::{Counterfactual, Omitted};
 use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
+use sim_core::metrics::counterfactual::{Counterfactual, Omitted};
 use sim_core::model::{Fact, FactId, FactRecord, Failure, TrafficId};
 use sim_core::record::Existence;
 

@@ -1,10 +1,10 @@
 //! Outages and lost data of services, and the blame for them. They need no traffic to show.
 
 use sim_core::Recording;
-use sim_core::metrics::impact::ServiceImpact;
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::metrics::conditions::Conditions;
 use sim_core::metrics::counterfactual::{Counterfactual, Omitted};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::metrics::impact::ServiceImpact;
 use sim_core::model::{DataEvent, DataState, Fact, ServiceId};
 
 use super::Blame;

@@ -35,7 +35,9 @@ impl<'a> NewIngress<'a> {
             networks.filter(|network| network.spec.ingress).map(|network| network.id).collect();
         let mut replacements = Vec::<Replacement>::new();
         let mut was_removed = false;
-        for record in recording.facts.iter().filter(|record| !record.fact.is_detail()).take_while(|_| ingress.len() > 1) {
+        for record in
+            recording.facts.iter().filter(|record| !record.fact.is_detail()).take_while(|_| ingress.len() > 1)
+        {
             // True for the creation of an ingress network, and false for a removal.
             let change = if let Fact::Network { network, created } = record.fact {
                 ingress.contains(&network).then_some(created)

@@ -1,9 +1,12 @@
 //! Why no replica of a service serves at some time, or none can be reached from a host.
 use sim_core::Recording;
-use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{Fact, Fault, FactRecord, HostId, NodeState, ServiceId, Slot, SwarmPort, TaskId, TaskState, InfrastructureEvent};
-use sim_core::record::restart_loops::replica;
 use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::metrics::conditions::Conditions;
+use sim_core::model::{
+    Fact, FactRecord, Fault, HostId, InfrastructureEvent, NodeState, ServiceId, Slot, SwarmPort, TaskId,
+    TaskState,
+};
+use sim_core::record::restart_loops::replica;
 
 use super::Blame;
 use super::entries::node_change;
@@ -135,8 +138,7 @@ impl<'a> Serving<'a> {
         let lives = || history.iter().map(|task| &self.tasks.lives[task]);
         // If a task still gets no node after a repair, something else may keep it waiting.
         let is_repair = |record: &FactRecord| {
-            node_change(record, recording).is_some()
-                || recording.record.fact.fault().is_some_and(Fault::is_repair)
+            node_change(record, recording).is_some() || record.fact.fault().is_some_and(Fault::is_repair)
         };
         let mut later_facts = recording.facts.iter().rev().take_while(|record| since < record.time);
         if lives().next_back()?.host.is_none() && later_facts.any(is_repair) {
@@ -263,7 +265,9 @@ impl<'a> Tasks<'a> {
     pub(super) fn blocking_fault(&self, from: Option<HostId>, to: HostId, time: SimTime) -> Option<Absence> {
         let conditions = Conditions::at(time, &self.recording.census);
         let has_custom_data_port = || {
-            self.recording.details().any(|record| matches!(record.fact, Fact::Infrastructure(InfrastructureEvent::DataPathPort { .. })))
+            self.recording.details().any(|record| {
+                matches!(record.fact, Fact::Infrastructure(InfrastructureEvent::DataPathPort { .. }))
+            })
         };
         let closes = |kind: &Fault| {
             matches!(kind, Fault::Cut { .. })

@@ -1,10 +1,13 @@
 //! The blame for failed requests.
 
 use sim_core::Recording;
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{Fault, Fact, FactId, FactRecord, Failure, FailureDetail, HostId, ObjectId, ProxyProblem, PublishMode, RequestsFailed, ServiceId, TrafficId};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::Origin;
+use sim_core::model::{
+    Fact, FactId, FactRecord, Failure, FailureDetail, Fault, HostId, ObjectId, ProxyProblem, PublishMode,
+    RequestsFailed, ServiceId, TrafficId,
+};
 use sim_core::record::Existence;
 
 use super::access::{has_route, lacks_access};

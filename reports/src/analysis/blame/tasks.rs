@@ -1,12 +1,16 @@
 //! Passes the blame along the chains of causes, and notes for each task when it served and what ended that.
 
 use sim_core::Recording;
-use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{Fact, Fault, Absence, Availability, ContainerEvent, DataEvent, FactId, FactRecord, HostId, MissingNeed, NeedFact, NodeId, OomScope, ServiceId, Setup, TaskId, TaskSpec, TaskState, InfrastructureEvent};
-use sim_core::record::restart_loops::{Replica, replica};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
+use sim_core::metrics::conditions::Conditions;
 use sim_core::model::image::ImageReference;
+use sim_core::model::{
+    Absence, Availability, ContainerEvent, DataEvent, Fact, FactId, FactRecord, Fault, HostId,
+    InfrastructureEvent, MissingNeed, NeedFact, NodeId, OomScope, ServiceId, Setup, TaskId, TaskSpec,
+    TaskState,
+};
 use sim_core::record::Existence;
+use sim_core::record::restart_loops::{Replica, replica};
 
 use super::entries::node_change;
 use super::life::{TASKS_MAX, TaskLife, has_health_check};

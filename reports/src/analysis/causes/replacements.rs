@@ -1,10 +1,10 @@
 //! Finds out which tasks replace others.
 
 use sim_core::Recording;
-use sim_core::record::restart_loops::{Replica, replica};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, FactId, FactRecord, NodeId, NodeState, ServiceId, TaskId, TaskState};
+use sim_core::record::restart_loops::{Replica, replica};
 
 use crate::analysis::task_names::{Age, first_of_name, initial_tasks};
 

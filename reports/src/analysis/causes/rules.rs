@@ -4,11 +4,14 @@
 //! wants to know what made it fail, not who started it.
 use sim_core::Recording;
 use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{Fault, Availability, ContainerEvent, Fact, FactId, FactRecord, NodeState, RaftRole, SessionEvent, Subject, TaskId, TaskState, UpdateState};
+use sim_core::model::{
+    Availability, ContainerEvent, Fact, FactId, FactRecord, Fault, NodeState, RaftRole, SessionEvent,
+    Subject, TaskId, TaskState, UpdateState,
+};
 use sim_core::record::restart_loops::own_end;
 
-use super::replacements::Replacements;
 use super::is_heartbeat_timeout;
+use super::replacements::Replacements;
 use crate::analysis::updates::origin_of;
 
 /// The fault that explains what managers and agents do, if the chain leads to another one that has only set the time.
@@ -62,7 +65,7 @@ pub(super) fn skipped_end(
 /// That is so if a task has since failed by itself, if the fact is a recovery from the cause, or if the cause has only
 /// decided when the fact happened.
 pub(super) fn is_incidental(record: &FactRecord, explanation: FactId, recording: &Recording) -> bool {
-    let named_fault = || recording.fact(explanation).and_then(|cause| recording.cause.fact.fault());
+    let named_fault = || recording.fact(explanation).and_then(|cause| cause.fact.fault());
     if matches!(record.fact, Fact::NodeStatus { to: NodeState::Ready, .. }) {
         // After a fault, the next leader or the node itself brings it back.
         return named_fault().is_some_and(|fault| !fault.is_repair());

@@ -2,8 +2,8 @@
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::metrics::impact::{LatencyRise, RequestOutcomes};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::metrics::impact::{LatencyRise, RequestOutcomes};
 use sim_core::model::{Fact, ObjectId, TrafficId};
 use sim_core::traffic::Tally;
 

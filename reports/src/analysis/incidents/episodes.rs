@@ -3,9 +3,9 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
-use sim_core::model::obstacle::ObstacleKind;
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::metrics::obstacles::{QUIET_GAP, Trigger};
+use sim_core::model::obstacle::ObstacleKind;
 use sim_core::model::{Fact, FactId, ObjectId, TrafficId};
 
 use super::cost::Cost;

@@ -1,10 +1,10 @@
 //! What has kept Swarm from recovering in an incident, as the record of obstacles has it.
 use sim_core::Recording;
 use sim_core::invariants::Exception;
-use sim_core::metrics::obstacles::{GapEnd, ObstacleTime, Recovery, Trigger, UpdateReaction, UpdateRecord};
-use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::metrics::keys;
+use sim_core::metrics::obstacles::{GapEnd, ObstacleTime, Recovery, Trigger, UpdateReaction, UpdateRecord};
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::model::{HostId, ServiceMode};
 
 use super::episodes::Episode;

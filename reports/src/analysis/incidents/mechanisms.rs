@@ -3,10 +3,10 @@ use std::cmp::Reverse;
 use std::mem::{Discriminant, discriminant};
 
 use sim_core::Recording;
-use sim_core::model::obstacle::ObstacleKind;
-use sim_core::model::{Fault, Fact, FactId, TrafficId};
-use sim_core::kernel::{SortIndirect, SimDuration};
+use sim_core::kernel::{SimDuration, SortIndirect};
 use sim_core::model::command::{DockerCommand, ServiceCommand};
+use sim_core::model::obstacle::ObstacleKind;
+use sim_core::model::{Fact, FactId, Fault, TrafficId};
 
 use super::Incident;
 use crate::analysis::blame::Flaw;

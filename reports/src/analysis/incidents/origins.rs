@@ -1,15 +1,18 @@
 //! What lies behind an obstacle, a failure or lost data, as far as the run has recorded it.
-use sim_core::model::standalone::{ImageCommand, LocalCommand};
-use sim_core::model::obstacle::{Obstacle, PlacementFilter};
-use sim_core::metrics::obstacles::{ObstacleTime, TaskFailure};
-use sim_core::model::program::check::CheckVerdict;
-use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{Fault, Absence, Availability, DataCopy, DataEvent, Fact, HostId, NodeId, NodeState, RegistryState, Resources, Storage, SwarmPort, TaskId, TaskState, UpdateOrder, DockerCommand};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::metrics::conditions::Conditions;
+use sim_core::metrics::obstacles::{ObstacleTime, TaskFailure};
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::image::ImageReference;
+use sim_core::model::obstacle::{Obstacle, PlacementFilter};
+use sim_core::model::program::check::CheckVerdict;
 use sim_core::model::setup::image_name;
 use sim_core::model::spec::HealthConfig;
+use sim_core::model::standalone::{ImageCommand, LocalCommand};
+use sim_core::model::{
+    Absence, Availability, DataCopy, DataEvent, DockerCommand, Fact, Fault, HostId, NodeId, NodeState,
+    RegistryState, Resources, Storage, SwarmPort, TaskId, TaskState, UpdateOrder,
+};
 use sim_core::{DataNote, Recording};
 
 use super::episodes::Episode;
@@ -186,8 +189,7 @@ pub(super) fn of_failure(failure: &TaskFailure, run: &Run<'_>) -> Option<Reason>
     let (objects, store) = (&run.recording.census, run.view.store()?);
     let failed = store.task(failure.task)?;
     if let Obstacle::Exits { .. } = failure.obstacle {
-        let (problem, flag) =
-            sim_core::proxy::rejection(run.view.setup(), &failed.spec.container)?;
+        let (problem, flag) = sim_core::proxy::rejection(run.view.setup(), &failed.spec.container)?;
         return Some(Reason::ProxyRejectsFlag {
             service: objects.service_name(failed.service?),
             problem,
@@ -252,8 +254,7 @@ fn only_built(image: &str, run: &Run<'_>) -> Option<Reason> {
     let mut hosts = SortedSet::new();
     for record in &run.recording.facts {
         let Fact::Command { command, host, .. } = record.fact else { continue };
-        let Some(DockerCommand::Local(local)) = run.recording.census.names().command(command)
-        else {
+        let Some(DockerCommand::Local(local)) = run.recording.census.names().command(command) else {
             continue;
         };
         let is_same = |name: &String| image_name(name) == image_name(image);

@@ -2,7 +2,7 @@
 use std::cmp::Reverse;
 use std::ops::Range;
 
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap};
 use sim_core::metrics::impact::RequestOutcomes;
 use sim_core::model::FactId;
 

@@ -2,9 +2,9 @@
 use std::mem::{Discriminant, discriminant};
 
 use sim_core::invariants::Exception;
-use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter};
-use sim_core::metrics::obstacles::{ObstacleTime, TaskFailure, UpdateRecord};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::metrics::obstacles::{ObstacleTime, TaskFailure, UpdateRecord};
+use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter};
 use sim_core::model::{DataCopy, FactId, HostId, NodeId, Platform, ProxyProblem, ServiceId, TaskId};
 
 use crate::analysis::absences::HostAbsence;

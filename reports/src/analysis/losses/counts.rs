@@ -3,14 +3,17 @@ use std::borrow::Cow;
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::model::{AppliedFault, Fault, ContainerEvent, Fact, ObjectId, TaskState, TrafficId};
-use sim_core::metrics::counterfactual::StepLatencies;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::metrics::counterfactual::StepLatencies;
 use sim_core::model::setup::{Load, Origin};
+use sim_core::model::{AppliedFault, ContainerEvent, Fact, Fault, ObjectId, TaskState, TrafficId};
 
 use super::{Remedy, is_call};
 use crate::Run;
-use crate::analysis::blame::{AffectedRequests, Blames, BySecond, Measure, count_slower, late_requests, second_of, slow_answers, step_latencies};
+use crate::analysis::blame::{
+    AffectedRequests, Blames, BySecond, Measure, count_slower, late_requests, second_of, slow_answers,
+    step_latencies,
+};
 use crate::analysis::causes::ends_container;
 use crate::analysis::fix::FixStep;
 use crate::analysis::impact::Impact;

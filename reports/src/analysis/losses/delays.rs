@@ -1,6 +1,6 @@
 //! Selects the late answers and slow periods that are told beside the lost requests.
-use sim_core::metrics::counterfactual::Counterfactual;
 use sim_core::kernel::SortIndirect;
+use sim_core::metrics::counterfactual::Counterfactual;
 use sim_core::model::TrafficId;
 
 use super::Losses;

@@ -1,7 +1,10 @@
 //! What becomes of the requests of a subject at the end of a run.
 
-use sim_core::model::{Fact, FactRecord, Failure, FailureDetail, HostId, ObjectId, ProxyFact, PublishMode, RequestsFailed, ServiceId, ServiceSpec, Subject, TrafficId};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedSet};
+use sim_core::model::{
+    Fact, FactRecord, Failure, FailureDetail, HostId, ObjectId, ProxyFact, PublishMode, RequestsFailed,
+    ServiceId, ServiceSpec, Subject, TrafficId,
+};
 use sim_core::traffic::{Counts, Tally};
 
 use super::{LossKey, Losses, LostRequests, Reason, is_call};
@@ -186,7 +189,7 @@ fn would_still_fail(failed: &RequestsFailed, run: &Run<'_>) -> bool {
     let mut later = recording.facts.iter().rev().take_while(|record| failed.last_sent < record.time);
     let is_change = |record: &FactRecord| {
         matches!(record.fact, Fact::Container { .. } | Fact::Backends { .. } | Fact::ServiceUpdated { .. })
-            || recording.record.fact.fault().is_some()
+            || record.fact.fault().is_some()
     };
     // Time alone heals the others.
     let lasts = failed.detail() == Some(FailureDetail::NoRoute)

@@ -1,8 +1,8 @@
 //! What would have prevented lost and late requests, measured in further runs of the scenario.
 
 use sim_core::Recording;
-use sim_core::model::{AppliedFault, Failure, FailureCause, ObjectId, PublishMode, TrafficId};
 use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
+use sim_core::model::{AppliedFault, Failure, FailureCause, ObjectId, PublishMode, TrafficId};
 
 use super::counts::{Drawback, LossCounts, Saving, closes_port};
 use super::{LossKey, Losses, Reason};

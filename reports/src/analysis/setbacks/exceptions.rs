@@ -1,8 +1,8 @@
 //! The named exceptions of `docs/swarm/guarantees.md` that explain a setback, as far as the record of obstacles proves them.
 use sim_core::Recording;
 use sim_core::invariants::Exception;
-use sim_core::model::obstacle::Obstacle;
 use sim_core::metrics::obstacles::{UpdateOutcome, UpdateReaction, UpdateRecord};
+use sim_core::model::obstacle::Obstacle;
 use sim_core::model::{ContainerEvent, Fact, ServiceId, ServiceMode, TaskState};
 
 use super::{LONG_WAIT, Setback, SetbackKind, stuck_at};

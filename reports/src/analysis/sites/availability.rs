@@ -5,12 +5,12 @@
 use std::cmp::Reverse;
 use std::ops::Range;
 
-use sim_core::kernel::{SortIndirect, Ratio, SimDuration, SimTime, SortedMap};
-use sim_core::metrics::impact::{RequestOutcomes, WHOLE_RUN};
-use sim_core::metrics::history::ServiceHistory;
-use sim_core::model::obstacle::ObstacleKind;
-use sim_core::metrics::obstacles::{ObstacleTime, Obstacles};
+use sim_core::kernel::{Ratio, SimDuration, SimTime, SortIndirect, SortedMap};
 use sim_core::metrics::ObjectIndex;
+use sim_core::metrics::history::ServiceHistory;
+use sim_core::metrics::impact::{RequestOutcomes, WHOLE_RUN};
+use sim_core::metrics::obstacles::{ObstacleTime, Obstacles};
+use sim_core::model::obstacle::ObstacleKind;
 use sim_core::model::{DataEvent, DataState, FailureCause, ServiceId};
 use sim_core::traffic::Tally;
 use sim_core::{Recording, View};

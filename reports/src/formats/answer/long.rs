@@ -1,5 +1,5 @@
 //! The short form of a long run: its availability first, then what has cost most, and the assumptions last.
-use sim_core::kernel::{SortIndirect, Ratio, SimDuration, SimTime};
+use sim_core::kernel::{Ratio, SimDuration, SimTime, SortIndirect};
 
 use super::short::{ShortForm, spaced};
 use super::{Room, findings, further_findings};

@@ -239,8 +239,7 @@ fn untested(words: &AnswerWords<'_>, room: Room) -> Option<Section> {
         let mut places = failed.filter_map(|command| answer.input.places.of_entry(command.fact));
         entry.kind == UntestedKind::Command && places.any(|place| place.line as usize == entry.line)
     };
-    let (commands, others): (Vec<_>, Vec<_>) =
-        answer.run.notes.untested.iter().cloned().partition(is_shown);
+    let (commands, others): (Vec<_>, Vec<_>) = answer.run.notes.untested.iter().cloned().partition(is_shown);
     let mut parts = untested_parts(&others, room.notes, locale);
     if !commands.is_empty() {
         let lines = locale.enumerate(commands.iter().map(|entry| entry.line.to_string()));

@@ -2,7 +2,7 @@
 use std::ops::Range;
 
 use plotters::prelude::*;
-use sim_core::kernel::{SortIndirect, Ratio, Ppm, SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{Ppm, Ratio, SimDuration, SimTime, SortIndirect, SortedMap};
 use sim_core::metrics::impact::{RequestOutcomes, ServiceImpact};
 use sim_core::model::{ObjectId, TrafficId};
 

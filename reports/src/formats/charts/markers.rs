@@ -1,6 +1,6 @@
 //! Events that explain a chart: faults, deployments, leader changes and drained nodes.
 use sim_core::Recording;
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect};
 use sim_core::model::{Fact, FactRecord, ServiceId, UpdateState};
 
 use crate::analysis::fault_groups::fault_groups;

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use plotters::backend::SVGBackend;
 use plotters::prelude::*;
 use sim_core::Recording;
-use sim_core::kernel::{SortIndirect, SimDuration};
+use sim_core::kernel::{SimDuration, SortIndirect};
 use sim_core::metrics::obstacles::{Breakdown, Recovery};
 use sim_core::model::obstacle::ObstacleKind;
 

@@ -7,9 +7,9 @@ use std::ops::Range;
 
 use plotters::prelude::*;
 use sim_core::Recording;
-use sim_core::metrics::impact::RequestOutcomes;
-use sim_core::metrics::history::ServiceHistory;
 use sim_core::kernel::SimTime;
+use sim_core::metrics::history::ServiceHistory;
+use sim_core::metrics::impact::RequestOutcomes;
 use sim_core::model::{FailureCause, ObjectId, TrafficId};
 use sim_core::traffic::Counts;
 

@@ -2,7 +2,7 @@
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect};
 
 /// Divides a run into at most `max` periods. Each has whole steps of its time series, or whole seconds if it has none.
 pub(super) fn periods(recording: &Recording, max: u64) -> Vec<Range<SimTime>> {

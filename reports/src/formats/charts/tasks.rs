@@ -3,7 +3,7 @@
 
 use plotters::prelude::*;
 use sim_core::Recording;
-use sim_core::kernel::{SortIndirect, SimTime, SortedMap};
+use sim_core::kernel::{SimTime, SortIndirect, SortedMap};
 use sim_core::metrics::history::{ReplicaCounts, ServiceHistory};
 
 use super::ChartKind;

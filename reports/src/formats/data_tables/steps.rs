@@ -4,10 +4,10 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use sim_core::Recording;
-use sim_core::metrics::time_series::{ClusterSample, NodeSample, ServiceSample, TimeSeries, TrafficSample};
-use sim_core::traffic::LatencyHistogram;
 use sim_core::kernel::{Ratio, SimDuration, SimTime, SortedSet};
+use sim_core::metrics::time_series::{ClusterSample, NodeSample, ServiceSample, TimeSeries, TrafficSample};
 use sim_core::model::{FailureCause, ObjectId, TrafficId};
+use sim_core::traffic::LatencyHistogram;
 
 use super::schema::Export::{Counter, CounterByCause, Gauge, Label, States};
 use super::schema::{Rows, Schema};

@@ -2,10 +2,10 @@
 use std::iter;
 
 use sim_core::Recording;
-use sim_core::metrics::time_series::{JobRun, TaskTimes};
+use sim_core::kernel::{SimDuration, SortedMap};
 use sim_core::metrics::impact::ServiceImpact;
 use sim_core::metrics::obstacles::{ObstacleTime, Recovery};
-use sim_core::kernel::{SimDuration, SortedMap};
+use sim_core::metrics::time_series::{JobRun, TaskTimes};
 use sim_core::model::{ServiceMode, TaskId, TaskState};
 
 use super::schema::{Rows, Schema};

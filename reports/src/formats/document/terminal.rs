@@ -86,7 +86,11 @@ impl Writer {
 
     /// The lines of sentences that begin in the column `indent`.
     fn wrap(&self, sentences: &str, indent: usize) -> Vec<String> {
-        wrap(sentences, self.width.saturating_sub(indent).max(COLUMN_MIN))
+        let words: Vec<&str> = sentences.split_whitespace().collect();
+        if words.is_empty() {
+            return Vec::new();
+        }
+        wrap(&words.join(" "), self.width.saturating_sub(indent).max(COLUMN_MIN), 0)
     }
 
     fn paragraph(&mut self, indent: usize, tone: Tone, sentences: &str) {

@@ -3,10 +3,10 @@ use std::ops::Range;
 
 use serde_json::{Value, json};
 use sim_core::Recording;
-use sim_core::metrics::impact::ServiceImpact;
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap};
 use sim_core::metrics::conditions::Conditions;
 use sim_core::metrics::counterfactual::Omitted;
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap};
+use sim_core::metrics::impact::ServiceImpact;
 
 use crate::analysis::answer::RunAnswer;
 use crate::analysis::incidents::Incident;

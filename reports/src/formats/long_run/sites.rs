@@ -1,15 +1,16 @@
 //! The sites of a run as text and as JSON: their availability, what costs each most, and the fix for that.
 use serde_json::{Value, json};
-use sim_core::kernel::{SortIndirect, Ratio};
+use sim_core::kernel::{Ratio, SortIndirect};
 
 use crate::analysis::answer::RunAnswer;
 use crate::analysis::sites::SiteList;
 use crate::analysis::sites::availability::{SiteCost, SiteImpact, SiteMeter, SiteObstacle};
 use crate::analysis::sites::fixes::SiteFix;
 use crate::formats::document::report::{Figure, Part, Section, Topic};
+use crate::formats::sites::site_json;
 use crate::say;
 use crate::wording::answer::{AnswerWords, cost_label};
-use crate::wording::sites::SITES_MAX;
+use crate::wording::sites::{SITES_MAX, site_sentences};
 use crate::wording::text::{ReportStyle, Tone};
 
 /// The most costs that are named after the greatest, unless details are asked for.
@@ -27,7 +28,7 @@ pub(super) fn figures_and_section(
     impacts.sort_indirect_by_key(SiteImpact::availability);
     let sites = impacts.iter().map(|impact| impact.site.clone()).collect();
     let limit = style.limit(SITES_MAX);
-    let sentences = SiteList { sites, left_out: list.left_out.clone() }.sentences("", limit, locale);
+    let sentences = site_sentences(&SiteList { sites, left_out: list.left_out.clone() }, "", limit, locale);
     let mut parts: Vec<Part> = sentences.into_iter().map(Part::plain).collect();
     for (index, impact) in impacts.iter().enumerate() {
         parts.extend((index <= limit).then_some(Part::Gap));
@@ -107,7 +108,7 @@ pub(crate) fn sites_json(answer: &RunAnswer<'_>) -> Option<Value> {
     SiteList::of(run.view.setup())?;
     let mut objects = Vec::new();
     for impact in SiteMeter::new(run.recording, run.view).impacts() {
-        let mut object = impact.site.to_json();
+        let mut object = site_json(impact.site);
         object["availability"] = json!(impact.availability().map(Ratio::to_f64));
         object["unavailable_ns"] = impact.as_time(impact.lost()).as_nanos().into();
         object["costs"] = impact.costs.iter().map(|cost| cost_json(&impact, cost)).collect();

@@ -2,8 +2,8 @@
 use std::{io, iter};
 
 use sim_core::Recording;
-use sim_core::traffic::LatencyHistogram;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
+use sim_core::traffic::LatencyHistogram;
 
 use super::writer::{Family, Writer, seconds};
 use crate::formats::data_tables::schema::{Cell, Column, Export, Schema};

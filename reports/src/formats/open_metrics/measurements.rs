@@ -2,7 +2,7 @@
 use std::io;
 
 use sim_core::Recording;
-use sim_core::kernel::{SortIndirect, SimTime, SortedMap};
+use sim_core::kernel::{SimTime, SortIndirect, SortedMap};
 use sim_core::metrics::{Label, METRICS, Measurement, keys};
 use sim_core::model::{Fact, TaskState};
 

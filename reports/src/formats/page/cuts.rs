@@ -1,9 +1,9 @@
 //! Which places cannot reach each other.
 
-use sim_core::model::{Fault, HostId, Place};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::metrics::Names;
 use sim_core::model::setup::Setup;
+use sim_core::model::{Fault, HostId, Place};
 
 use crate::say;
 use crate::wording::locale::Locale;

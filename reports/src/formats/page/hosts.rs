@@ -1,10 +1,12 @@
 //! What a host is at a moment, and what the managers think of it.
 
 use sim_core::client::pretty;
-use sim_core::model::{Fault, Availability, Fact, FactRecord, HostId, ManagerEvent, NodeId, NodeState, RaftRole};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::setup::Start;
+use sim_core::model::{
+    Availability, Fact, FactRecord, Fault, HostId, ManagerEvent, NodeId, NodeState, RaftRole,
+};
 
 use super::steps::Steps;
 use super::view::InitialState;
@@ -105,7 +107,7 @@ impl<'a> Hosts<'a> {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change no host")]
     pub(super) fn apply(&mut self, record: &FactRecord) {
         match record.fact {
-            _ if let Some(fault) = self.record.fact.fault() => {
+            _ if let Some(fault) = record.fact.fault() => {
                 fault.hosts().iter().for_each(|host| self.touch(*host).apply_fault(fault));
             }
             Fact::RaftRole { host, role, term, .. } => self.touch(host).raft = Some((role, term)),

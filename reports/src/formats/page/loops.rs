@@ -65,7 +65,9 @@ pub(super) fn loops_json<'a>(run: &'a Run<'a>, view: &PageView, indices: &Indice
     let mut log = Log::new(run, indices);
     let mut balancers = Balancers::new(run);
     let is_elsewhere = run.recording.recorded_after_log_fork();
-    for record in run.recording.facts.iter().filter(|record| !is_elsewhere(record) && !record.fact.is_detail()) {
+    for record in
+        run.recording.facts.iter().filter(|record| !is_elsewhere(record) && !record.fact.is_detail())
+    {
         balancers.apply(record);
         if !matches!(record.fact, Fact::Backends { .. }) {
             objects.apply(record);

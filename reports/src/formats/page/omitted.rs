@@ -2,7 +2,7 @@
 use std::ops::Range;
 
 use serde_json::{Value, json};
-use sim_core::kernel::{SortIndirect, SimTime, SortedSet};
+use sim_core::kernel::{SimTime, SortIndirect, SortedSet};
 use sim_core::metrics::TaskEntry;
 use sim_core::model::{ServiceId, TaskId};
 

@@ -1,10 +1,13 @@
 //! What the page needs to arrange hosts, services and tasks: who has which role, and what exists when.
 
 use serde_json::{Value, json};
-use sim_core::model::{Fault, CommandId, DockerCommand, Fact, FactRecord, HostId, NodeId, NodeRole, ServiceId, ServiceMode, SessionEvent, TaskState};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::command::SwarmCommand;
 use sim_core::model::setup::{Start, Stimulus, SwarmPart};
+use sim_core::model::{
+    CommandId, DockerCommand, Fact, FactRecord, Fault, HostId, NodeId, NodeRole, ServiceId, ServiceMode,
+    SessionEvent, TaskState,
+};
 use sim_core::record::Existence;
 
 use super::steps::Steps;
@@ -95,7 +98,7 @@ impl<'a> Roles<'a> {
                 self.leaving.insert(*command, *host);
                 return;
             }
-            _ if let Some(Fault::LoseDisk { hosts }) = self.run.recording.record.fact.fault() => {
+            _ if let Some(Fault::LoseDisk { hosts }) = record.fact.fault() => {
                 hosts.iter().for_each(|host| self.set(*host, record.time, SwarmPart::None));
                 return;
             }

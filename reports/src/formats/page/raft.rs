@@ -4,7 +4,7 @@ mod entries;
 
 use serde_json::Value;
 use sim_core::capture::{Fate, LogState, ManagerState, MessageBody, RaftCapture, RaftMessage, TimerRun};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap};
 use sim_core::model::HostId;
 
 use self::detail::Detail;

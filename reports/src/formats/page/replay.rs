@@ -3,10 +3,13 @@ mod output;
 
 use std::ops::Bound;
 
-use sim_core::model::{Fault, Fact, FactRecord, HostId, NodeId, ObjectId, Place, ServiceId, ServiceMode, ServiceSpec, Subject, TaskId, TaskState, UpdateState, constraint};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::keys;
 use sim_core::model::setup::{Start, SwarmPart};
+use sim_core::model::{
+    Fact, FactRecord, Fault, HostId, NodeId, ObjectId, Place, ServiceId, ServiceMode, ServiceSpec, Subject,
+    TaskId, TaskState, UpdateState, constraint,
+};
 use sim_core::record::Existence;
 use sim_core::{Recording, View};
 
@@ -167,7 +170,10 @@ impl<'a> Replay<'a> {
         let mut now = SimTime::ZERO;
         let edges = edges_of_loops(run);
         // Every node has facts about its load balancer, and they change nothing here. Neither do details.
-        for record in facts.iter().filter(|record| !matches!(record.fact, Fact::Backends { .. }) && !record.fact.is_detail()) {
+        for record in facts
+            .iter()
+            .filter(|record| !matches!(record.fact, Fact::Backends { .. }) && !record.fact.is_detail())
+        {
             if record.time > now {
                 replay.instant_over(now);
                 let between = edges.range((Bound::Excluded(now), Bound::Excluded(record.time)));
@@ -218,7 +224,7 @@ impl<'a> Replay<'a> {
     #[expect(clippy::wildcard_enum_match_arm, reason = "other facts change nothing that is shown")]
     fn apply(&mut self, record: &FactRecord) {
         match &record.fact {
-            _ if let Some(fault) = self.run.recording.record.fact.fault() => self.apply_fault(record, fault),
+            _ if let Some(fault) = record.fact.fault() => self.apply_fault(record, fault),
             Fact::Leadership { .. } => self.has_swarm = true,
             Fact::ServiceCreated { service } => self.apply_spec(*service, record.time),
             Fact::ServiceUpdated { service } => {

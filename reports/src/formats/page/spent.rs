@@ -27,7 +27,13 @@ pub(super) fn actor(fact: &Fact) -> &'static str {
         | Fact::Container { event: ContainerEvent::Lost, .. }
         | Fact::Traffic { .. }
         | Fact::RequestsFailed(_)
- | Fact::Infrastructure(_) | Fact::Proxy(_) | Fact::OutOfMemory(_) | Fact::MemoryInUse(_) | Fact::Need(_) | Fact::Data(_) | Fact::Standalone(_) => "",
+        | Fact::Infrastructure(_)
+        | Fact::Proxy(_)
+        | Fact::OutOfMemory(_)
+        | Fact::MemoryInUse(_)
+        | Fact::Need(_)
+        | Fact::Data(_)
+        | Fact::Standalone(_) => "",
         Fact::RaftRole { .. } | Fact::Leadership { .. } | Fact::RaftMember { .. } | Fact::Lost { .. } => {
             "raft"
         }

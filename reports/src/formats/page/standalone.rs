@@ -2,8 +2,8 @@
 
 use serde_json::{Value, json};
 use sim_core::Recording;
-use sim_core::model::{Fact, ObjectId, StandaloneEvent};
 use sim_core::kernel::SortedMap;
+use sim_core::model::{Fact, ObjectId, StandaloneEvent};
 
 use super::micros;
 

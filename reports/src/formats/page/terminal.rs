@@ -69,7 +69,7 @@ fn last_consequence(run: &Run<'_>, line: &Exchange) -> SimTime {
     let mut last = line.ended;
     for record in later.take_while(|record| record.time <= line.ended + CONSEQUENCES_MAX) {
         let is_action_of_line = record.time <= line.ended
-            && (matches!(record.fact, Fact::Command { .. }) || run.recording.record.fact.fault().is_some());
+            && (matches!(record.fact, Fact::Command { .. }) || record.fact.fault().is_some());
         if is_action_of_line || caused.contains(&record.cause) {
             caused.insert(record.id);
             last = last.max(record.time);

@@ -1,7 +1,7 @@
 //! What a finding has cost, as clauses.
 use std::ops::Range;
 
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap};
 use sim_core::metrics::impact::WHOLE_RUN;
 
 use super::AnswerWords;

@@ -1,6 +1,6 @@
 //! The reasons of a finding as sentences.
-use sim_core::model::obstacle::Obstacle;
 use sim_core::metrics::obstacles::ObstacleTime;
+use sim_core::model::obstacle::Obstacle;
 use sim_core::model::{NodeId, Platform, ServiceId};
 
 use super::AnswerWords;

@@ -1,6 +1,6 @@
 //! The availability of a site, what has cost it most, and the fix for that.
-use sim_core::model::obstacle::Obstacle;
 use sim_core::metrics::obstacles::ObstacleTime;
+use sim_core::model::obstacle::Obstacle;
 use sim_core::model::{DataState, FailureCause};
 
 use super::AnswerWords;

@@ -84,7 +84,10 @@ fn of_node(command: &NodeCommand, own: &str, locale: Locale) -> Option<String> {
         NodeCommand::Promote { nodes } => of_names("entry-promoted", nodes.iter().map(name), locale),
         NodeCommand::Demote { nodes } => of_names("entry-demoted", nodes.iter().map(name), locale),
         NodeCommand::Remove { nodes, .. } => of_names("entry-node-removed", nodes.iter().map(name), locale),
-        NodeCommand::List(_) | NodeCommand::Tasks { .. } | NodeCommand::Inspect { .. } => return None,
+        NodeCommand::Replace { .. }
+        | NodeCommand::List(_)
+        | NodeCommand::Tasks { .. }
+        | NodeCommand::Inspect { .. } => return None,
     })
 }
 
@@ -117,6 +120,7 @@ fn of_swarm(command: &SwarmCommand, host: &str, locale: Locale) -> Option<String
         SwarmCommand::Leave { .. } => say!(locale, "entry-left", host),
         SwarmCommand::Unlock { .. } => say!(locale, "entry-unlocked", host),
         SwarmCommand::Update(_)
+        | SwarmCommand::Replace(_)
         | SwarmCommand::UnlockKey { .. }
         | SwarmCommand::JoinToken { .. }
         | SwarmCommand::Ca { .. } => return None,

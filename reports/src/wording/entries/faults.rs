@@ -1,7 +1,7 @@
 //! A group of faults as a clause.
 use sim_core::Recording;
-use sim_core::model::{Fault, ContainerAction, HostId, Packets, Place, RegistryState};
 use sim_core::kernel::SortedSet;
+use sim_core::model::{ContainerAction, Fault, HostId, Packets, Place, RegistryState};
 
 use crate::analysis::fault_groups::{FaultGroup, Healed, without_target};
 use crate::say;

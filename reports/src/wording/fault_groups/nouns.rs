@@ -1,6 +1,6 @@
 //! The names of faults in the language of a report. Traces have the English ones of [`Names`].
-use sim_core::model::{Fault, ContainerAction, NoEffect, Packets, RegistryState, SwarmPort};
 use sim_core::metrics::Names;
+use sim_core::model::{ContainerAction, Fault, NoEffect, Packets, RegistryState, SwarmPort};
 
 use crate::say;
 use crate::wording::locale::Locale;

@@ -17,7 +17,7 @@ impl Losses<'_> {
         let prefix = call.map_or_else(String::new, |call| say!(locale, "loss-in-call", call) + ": ");
         let text = self.failure_text(key, loss, locale);
         let objects = &self.run.recording.census;
-        let Some(at_proxy) = objects.proxy_failure(loss.last) else { return prefix + &text };
+        let Some(at_proxy) = self.run.recording.proxy_failure(loss.last) else { return prefix + &text };
         let tasks = TaskNames::new(objects).list(loss.tasks.iter().copied(), locale);
         prefix
             + &proxy_words::failure(

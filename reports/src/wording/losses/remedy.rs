@@ -1,5 +1,5 @@
 //! What prevents lost and late requests, in words.
-use sim_core::kernel::{SortIndirect, SimDuration};
+use sim_core::kernel::{SimDuration, SortIndirect};
 use sim_core::metrics::Names;
 
 use crate::analysis::losses::{

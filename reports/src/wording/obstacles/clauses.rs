@@ -1,11 +1,11 @@
 //! One obstacle as a clause, with the details that the run has recorded.
 use sim_core::RestartRefusal;
-use sim_core::model::obstacle::{Obstacle, PlacementFilter, PlacementRefusal};
 use sim_core::metrics::obstacles::TaskFailure;
+use sim_core::model::fact::{Absence, NeedFact, NeedReaction, OomScope};
+use sim_core::model::obstacle::{Obstacle, PlacementFilter, PlacementRefusal};
+use sim_core::model::resources::size_text;
 use sim_core::model::{Fact, TaskId, TaskState};
 use sim_core::record::restart_loops::own_end;
-use sim_core::model::fact::{Absence, NeedFact, NeedReaction, OomScope};
-use sim_core::model::resources::size_text;
 
 use super::{ObstacleWords, tenths};
 use crate::analysis::constraint_sets::ConstraintSets;

@@ -1,9 +1,12 @@
 //! Full disks, expired registry tokens, and overlay networks that are in the way of hosts or firewalls.
 
 use sim_core::Recording;
-use sim_core::model::{Fact, FactRecord, Fault, FactId, HostId, Packets, ServiceId, ServiceMode, Subject, Subnet, SwarmPort, TaskId, InfrastructureEvent};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::AllocatedNetwork;
+use sim_core::model::{
+    Fact, FactId, FactRecord, Fault, HostId, InfrastructureEvent, Packets, ServiceId, ServiceMode, Subject,
+    Subnet, SwarmPort, TaskId,
+};
 
 use super::Remark;
 use crate::say;
@@ -39,11 +42,17 @@ pub(super) fn remarks(events: &[&FactRecord], recording: &Recording, locale: Loc
     for record in events {
         if let Fact::Infrastructure(InfrastructureEvent::NoSpace { task, host }) = record.fact {
             FailedTasks::add(&mut without_space, (record.cause, host), record.time, task, host);
-        } else if let Fact::Infrastructure(InfrastructureEvent::TokenExpired { task, host, issued, expired }) = record.fact {
+        } else if let Fact::Infrastructure(InfrastructureEvent::TokenExpired {
+            task,
+            host,
+            issued,
+            expired,
+        }) = record.fact
+        {
             let service = recording.census.task(task).and_then(|task| task.service);
             FailedTasks::add(&mut without_token, Token { service, issued, expired }, record.time, task, host);
         } else {
-            remarks.extend(of_event(record.time, record.fact, recording, locale));
+            remarks.extend(of_event(record.time, &record.fact, recording, locale));
         }
     }
     remarks.extend(without_space.into_values().map(|failed| no_space(&failed, recording, locale)));
@@ -130,13 +139,17 @@ fn expired_token(
 #[expect(clippy::wildcard_enum_match_arm, reason = "other events are told in sums")]
 fn of_event(at: SimTime, event: &Fact, recording: &Recording, locale: Locale) -> Option<Remark> {
     let name = |host| recording.census.names().host(host);
-    let (host, sentence, is_warning) = match event {
-        Fact::Infrastructure(InfrastructureEvent::DiskNotFull { host }) => (host, say!(locale, "remark-disk-not-full", host = name(host)), false),
+    let (host, sentence, is_warning) = match *event {
+        Fact::Infrastructure(InfrastructureEvent::DiskNotFull { host }) => {
+            (host, say!(locale, "remark-disk-not-full", host = name(host)), false)
+        }
         Fact::Infrastructure(InfrastructureEvent::LogTorn { host, is_repairable }) => {
             let sentence = say!(locale, "remark-log-torn", host = name(host), repairable = is_repairable);
             (host, sentence, true)
         }
-        Fact::Infrastructure(InfrastructureEvent::LogRepaired { host }) => (host, say!(locale, "remark-log-repaired", host = name(host)), false),
+        Fact::Infrastructure(InfrastructureEvent::LogRepaired { host }) => {
+            (host, say!(locale, "remark-log-repaired", host = name(host)), false)
+        }
         _ => return None,
     };
     Some(Remark {
@@ -152,7 +165,11 @@ fn of_event(at: SimTime, event: &Fact, recording: &Recording, locale: Locale) ->
 /// Says that a firewall closes a port for overlay traffic that no swarm of the run uses, or drops ESP that no network needs.
 fn unused_port(events: &[&FactRecord], recording: &Recording, locale: Locale) -> Vec<Remark> {
     let moved = events.iter().find_map(|record| {
-        if let Fact::Infrastructure(InfrastructureEvent::DataPathPort { port, .. }) = record.fact { Some((record.time, port)) } else { None }
+        if let Fact::Infrastructure(InfrastructureEvent::DataPathPort { port, .. }) = record.fact {
+            Some((record.time, port))
+        } else {
+            None
+        }
     });
     let faults = recording.census.faults().all();
     let usual =
@@ -190,17 +207,10 @@ fn of_network(allocated: &AllocatedNetwork, recording: &Recording, locale: Local
 
 /// Says that the TCP handshake is not simulated, at the first delay that makes this matter.
 pub(super) fn slow_handshake(recording: &Recording, locale: Locale) -> Vec<Remark> {
-    let sources = || {
-        recording
-            .setup()
-            .into_iter()
-            .flat_map(|setup| &setup.traffic)
-            .filter(|source| !source.sends_datagrams())
-    };
+    let sources = || recording.setup.traffic.iter().filter(|source| !source.sends_datagrams());
     let mut faults = recording.census.faults().all().iter();
     let first = faults.find(|fault| {
-        matches!(*fault.kind, Fault::Slow { by, .. } if by.as_millis() >= 100)
-            && sources().next().is_some()
+        matches!(*fault.kind, Fault::Slow { by, .. } if by.as_millis() >= 100) && sources().next().is_some()
     });
     Vec::from_iter(first.map(|fault| Remark::aside((fault.time, say!(locale, "remark-slow-handshake")))))
 }

@@ -1,7 +1,7 @@
 //! Programs that the kernel kills for lack of memory. Docker's own output only shows the exit code 137.
 use sim_core::Recording;
-use sim_core::model::{Fact, FactRecord, HostId, MemoryShare, OomKill, OomScope, Subject, size_text};
 use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::model::{Fact, FactRecord, HostId, MemoryShare, OomKill, OomScope, Subject, size_text};
 
 use super::Remark;
 use crate::analysis::series::{Merger, Series};

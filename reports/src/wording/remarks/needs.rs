@@ -1,10 +1,12 @@
 //! What programs and health checks miss, when they find it, and who waits for each other.
 
 use sim_core::Recording;
-use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{Fact, FactRecord, Fault, Absence, FactId, MissingNeed, NeedFact, NeedReaction, ServiceId, Subject, SwarmPort, TaskId};
-use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::metrics::conditions::Conditions;
+use sim_core::model::{
+    Absence, Fact, FactId, FactRecord, Fault, MissingNeed, NeedFact, NeedReaction, ServiceId, Subject,
+    SwarmPort, TaskId,
+};
 
 use super::Remark;
 use crate::analysis::deadlocks::Deadlocks;
@@ -128,9 +130,7 @@ fn obstacle(
     let record = hosts.into_iter().flat_map(|other| links.between([client_host, other])).find(|fault| {
         matches!(
             *fault.kind,
-            Fault::Cut { .. }
-                | Fault::GossipLoss { .. }
-                | Fault::Block { port: SwarmPort::Gossip, .. }
+            Fault::Cut { .. } | Fault::GossipLoss { .. } | Fault::Block { port: SwarmPort::Gossip, .. }
         )
     })?;
     // Gossip can take a detour, so the fault need not be the cause.

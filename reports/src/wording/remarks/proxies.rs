@@ -3,12 +3,12 @@
 use std::sync::Arc;
 
 use sim_core::Recording;
-use sim_core::proxy::traefik::labels::TraefikLabels;
-use sim_core::proxy::traefik::version::Version;
-use sim_core::model::{Fact, FactRecord, ProxyFact, ProxyProblem, ServiceId, Subject, TaskId};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
+use sim_core::model::{Fact, FactRecord, ProxyFact, ProxyProblem, ServiceId, Subject, TaskId};
 use sim_core::proxy::Reviewer;
+use sim_core::proxy::traefik::labels::TraefikLabels;
+use sim_core::proxy::traefik::version::Version;
 
 use super::Remark;
 use crate::analysis::proxy_notices::ProxyNotice;

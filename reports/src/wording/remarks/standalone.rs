@@ -1,8 +1,8 @@
 //! Containers that belong to no service. No manager knows them, so nothing replaces them.
 
 use sim_core::Recording;
-use sim_core::model::{Fact, FactRecord, StandaloneEvent, Subject};
 use sim_core::kernel::SortedMap;
+use sim_core::model::{Fact, FactRecord, StandaloneEvent, Subject};
 
 use super::Remark;
 use crate::say;

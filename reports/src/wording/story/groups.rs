@@ -140,7 +140,7 @@ impl StoryGroups {
                 return None;
             }
             if !record.fact.is_detail()
- && !is_mere_step(&record.fact)
+                && !is_mere_step(&record.fact)
                 && !is_omitted(record, &exits)
                 && !abridgement.omitted.contains(&record.id)
             {

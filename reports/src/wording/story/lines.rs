@@ -2,9 +2,9 @@
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap};
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::details::ErrorReason;
+use sim_core::model::details::{Action, ErrorReason};
 use sim_core::model::{CommandId, Fact};
 use sim_core::progress::{ProgressEnd, ServiceProgress};
 

@@ -3,9 +3,12 @@
 use std::sync::OnceLock;
 
 use sim_core::Recording;
-use sim_core::kernel::{SortIndirect, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{Fact, FactId, FactRecord, Failure, FileKind, NoEffect, ServiceId, ServiceMode, ServiceSpec, Slot, Subject, TaskId};
+use sim_core::model::{
+    Fact, FactId, FactRecord, Failure, FileKind, NoEffect, ServiceId, ServiceMode, ServiceSpec, Slot,
+    Subject, TaskId,
+};
 use sim_core::record::Existence;
 
 use super::groups::{Group, GroupMember};
@@ -20,7 +23,9 @@ use crate::wording::changes::changes_text;
 use crate::wording::fault_groups::{FaultWords, Links};
 use crate::wording::locale::Locale;
 use crate::wording::request_reasons::mistake;
-use crate::wording::words::{Enumeration, TaskNames, Wording, describe_naming, in_context, requests_failed, subject_name};
+use crate::wording::words::{
+    Enumeration, TaskNames, Wording, describe_naming, in_context, requests_failed, subject_name,
+};
 
 /// Maximum number of tasks whose nodes are listed one by one.
 const ASSIGNMENTS_MAX: usize = 8;
@@ -147,7 +152,7 @@ impl<'a> Narrator<'a> {
         }
         let mut wording = describe_naming(
             record,
-            self.objects(),
+            self.recording,
             &|tasks| self.task_list(tasks, record, Age::Older),
             self.locale,
         );
@@ -185,15 +190,15 @@ impl<'a> Narrator<'a> {
         let main = main_reason(&[record.id], self.recording).filter(|_| failed.detail().is_none())?;
         let what = mistake(&main, self.recording, self.locale)?;
         let list = |tasks: &[TaskId]| self.task_list(tasks, record, Age::Old);
-        Some(in_context((record.id, failed), what, false, self.objects(), &list, self.locale))
+        Some(in_context((record.id, failed), what, false, self.recording, &list, self.locale))
     }
 
     /// A fact about requests that fail in a restart loop, in words that hold for each task of the loop.
     pub(super) fn describe_repeated(&self, record: &FactRecord) -> Wording {
         let list = |tasks: &[TaskId]| self.task_list(tasks, record, Age::Old);
-        let mut wording = describe_naming(record, self.objects(), &list, self.locale);
+        let mut wording = describe_naming(record, self.recording, &list, self.locale);
         if let Fact::RequestsFailed(failed) = &record.fact {
-            wording.detail = requests_failed((record.id, failed), true, self.objects(), &list, self.locale);
+            wording.detail = requests_failed((record.id, failed), true, self.recording, &list, self.locale);
         }
         wording
     }
@@ -239,7 +244,7 @@ impl<'a> Narrator<'a> {
 
     /// A single fact as a sentence. A command or a fault is a noun phrase: `crash of w1`.
     pub(crate) fn fact(&self, record: &FactRecord) -> String {
-        if self.record.fact.fault().is_some() {
+        if record.fact.fault().is_some() {
             return self.fault_words(record.id).noun.clone();
         }
         let group = Group::alone(self.describe(record), record);

@@ -11,6 +11,21 @@ const UNITS: [&str; 7] = ["s", "ms", "min", "%", "KiB", "MiB", "GiB"];
 /// What tells a shell that a command goes on.
 const CONTINUED: &str = " \\";
 
+/// Breaks plain text into lines of at most so many columns. The lines after the first are indented by `hang`. A number
+/// keeps its unit, and a word that is too long has a line of its own.
+#[must_use]
+pub fn wrap(text: &str, columns: usize, hang: usize) -> Vec<String> {
+    let spaces = text.match_indices(' ').map(|(at, _)| at);
+    let gaps: Vec<usize> = spaces.filter(|at| is_gap(text, *at) && !is_before_unit(text, *at)).collect();
+
+    let mut lines = Vec::new();
+    for part in fill(text, &gaps, columns, columns.saturating_sub(hang)) {
+        let indent = if lines.is_empty() { 0 } else { hang };
+        lines.push(format!("{:indent$}{}", "", &text[part]));
+    }
+    lines
+}
+
 /// Writes a line of prose. Further lines are indented by `hang`, or by default a little more than the first.
 pub(super) fn wrap_line(spans: &[Cell], hang: Option<usize>, columns: usize, text: &mut Text) {
     let line = joined(spans);
@@ -57,7 +72,7 @@ fn is_before_unit(line: &str, at: usize) -> bool {
 }
 
 /// True for a unit, with or without punctuation after it.
-pub(super) fn is_unit(word: &str) -> bool {
+fn is_unit(word: &str) -> bool {
     UNITS.contains(&word.trim_end_matches(|c: char| c.is_ascii_punctuation() && c != '%'))
 }
 
@@ -89,7 +104,7 @@ fn gaps_between_arguments(command: &str) -> Vec<usize> {
     gaps
 }
 
-/// Fills lines greedily, breaking only at `gaps`. A word that is too long for any line has one of its own.
+/// Decides all line breaks: it fills lines greedily, and breaks only at `gaps`. A word that is too long for any line has one of its own.
 fn fill(line: &str, gaps: &[usize], first_width: usize, later_width: usize) -> Vec<Range<usize>> {
     let (mut parts, mut start, mut room) = (Vec::new(), 0, first_width);
     for (index, gap) in gaps.iter().enumerate() {
@@ -127,4 +142,16 @@ fn write_parts(spans: &[Cell], parts: &[Range<usize>], hang: usize, ending: &str
         }
     }
     text.end_line();
+}
+
+#[cfg(test)]
+mod tests {
+    use super::wrap;
+
+    #[test]
+    fn lines_are_filled_by_columns_and_numbers_keep_their_units() {
+        assert_eq!(wrap("one two  three", 7, 0), ["one two", "three"]);
+        assert_eq!(wrap("for 17 s, or", 6, 0), ["for", "17 s,", "or"]);
+        assert_eq!(wrap("서비스 서비스 a", 13, 2), ["서비스 서비스", "  a"]);
+    }
 }

@@ -38,7 +38,8 @@ pub(super) fn shortened(last: &FactRecord, run: &Run<'_>, narrator: &Narrator<'_
     });
     if causes.len() > CAUSES_MAX {
         causes.retain(|cause| {
-            narrator.describe(cause).kind.weight() != Weight::Step || run.recording.reason(cause).is_some()
+            narrator.describe(cause).kind.weight() != Weight::Step
+                || run.recording.kill_behind(cause).is_some()
         });
     }
     let hidden = if causes.len() > CAUSES_MAX { NEAREST..causes.len() - EARLIEST } else { 0..0 };

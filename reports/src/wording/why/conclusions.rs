@@ -3,14 +3,15 @@
 //! Each topic has a file. It says nothing unless the run shows its case.
 
 use sim_core::Recording;
+use sim_core::kernel::SimDuration;
 use sim_core::model::obstacle::Obstacle;
 use sim_core::model::{Fact, NodeId, ProxyFact, ServiceId, Subject, TaskId, UpdateState};
-use sim_core::kernel::SimDuration;
 
 use super::restart_loops::restart_loops;
 use super::state::service_of;
 use super::{aliases, commands, hangs, overlaps, quorum, roots, starts, traffic, updates, waits};
-use crate::analysis::anomalies::{Anomaly, AnomalyKind, self};
+use crate::analysis::anomalies::{self, Anomaly, AnomalyKind};
+use crate::analysis::data;
 use crate::analysis::idle_nodes::idle_since;
 use crate::analysis::lifetimes::Lifetimes;
 use crate::analysis::losses::{Losses, answered};
@@ -19,7 +20,6 @@ use crate::analysis::roles::{Role, Roles};
 use crate::analysis::setbacks::Setback;
 use crate::analysis::task_ends::has_ended_recently;
 use crate::analysis::updates::last_changed_by;
-use crate::analysis::data;
 use crate::wording::anomalies::{cost, exception_clause};
 use crate::wording::locale::Locale;
 use crate::wording::remarks::Remark;

@@ -1,7 +1,7 @@
 //! Which programs hang or have hung, and since when.
 
-use sim_core::model::obstacle::Obstacle;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
+use sim_core::model::obstacle::Obstacle;
 use sim_core::model::{TaskId, TaskSpec};
 
 use crate::analysis::blame::has_health_check;

@@ -1,9 +1,12 @@
 //! What is wrong at the end of the run although no replica need be missing: failing requests, faults in force, stale routes.
 
-use sim_core::metrics::conditions::Conditions;
-use sim_core::model::{Fact, Fault, Availability, ContainerEvent, FactId, HostId, Place, ProxyFact, ServiceId, ServiceMode, Subject, Task, TaskState};
 use sim_core::kernel::{SortedMap, SortedSet};
+use sim_core::metrics::conditions::Conditions;
 use sim_core::model::image::ImageReference;
+use sim_core::model::{
+    Availability, ContainerEvent, Fact, FactId, Fault, HostId, Place, ProxyFact, ServiceId, ServiceMode,
+    Subject, Task, TaskState,
+};
 use sim_core::record::Existence;
 
 use super::hindrances::hindrances;
@@ -274,8 +277,7 @@ fn old_image(task: &Task, run: &Run<'_>, narrator: &Narrator<'_>) -> Option<Stri
     let tag = reference.without_digest().whole();
     let is_its_tag = |pushed: &str| ImageReference::parse(pushed).is_some_and(|pushed| pushed.whole() == tag);
     let mut faults = run.recording.census.faults().all().iter();
-    let push =
-        faults.rfind(|fault| matches!(&*fault.kind, Fault::Push { image } if is_its_tag(image)))?;
+    let push = faults.rfind(|fault| matches!(&*fault.kind, Fault::Push { image } if is_its_tag(image)))?;
     let was_pinned = match run.recording.specs.at(&service, push.time) {
         Existence::Present(spec) => spec.task.container.image == *image,
         Existence::NotYet | Existence::Removed => false,

@@ -1,10 +1,10 @@
 //! The lasting problems of a service as data, from which the key `diagnoses` of the JSON is filled.
-use sim_core::model::obstacle::{Obstacle, PlacementFilter};
-use sim_core::metrics::obstacles::UpdateOutcome;
-use sim_core::record::restart_loops::own_end;
 use sim_core::kernel::SimDuration;
 use sim_core::metrics::ObjectIndex;
+use sim_core::metrics::obstacles::UpdateOutcome;
+use sim_core::model::obstacle::{Obstacle, PlacementFilter};
 use sim_core::model::{DataState, NodeState, ServiceMode, Subject};
+use sim_core::record::restart_loops::own_end;
 
 use super::{Answer, waits};
 use crate::analysis::data;

@@ -1,7 +1,7 @@
 //! Sentences with "because": the decisive facts about a subject, each with its causes.
 
 use sim_core::Recording;
-use sim_core::kernel::{SortIndirect, SimTime};
+use sim_core::kernel::{SimTime, SortIndirect};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::explanation::{PlacementOutcome, WonBy};
 use sim_core::model::{CommandId, Fact, FactRecord, ServiceId, Subject, TaskId};
@@ -44,7 +44,7 @@ pub(super) fn reasons<'a>(
     let mut reasons = Vec::new();
     for fact in decisive_facts(subject, facts, &unaffected, &run.recording.census) {
         let mut reason = explain(fact, None, subject, run, narrator);
-        if run.recording.fact.fact.fault().is_some() {
+        if fact.fact.fault().is_some() {
             let spared = unaffected.spared_by(&narrator.fault(fact.id).facts);
             let names =
                 locale.enumerate(spared.map(|host| run.recording.census.names().host(host).to_owned()));
@@ -122,7 +122,7 @@ fn explain<'a>(
     let has_same_subject = |link: &&FactRecord| link.fact.subject() == fact.fact.subject();
     let is_asked = |link: &&FactRecord| matches!(asked, Subject::Command(_)) && link.fact.subject() == asked;
     let is_complete = matches!(fact.fact, Fact::Command { .. })
-        || recording.fact.fact.fault().is_some()
+        || fact.fact.fault().is_some()
         || links.first().is_some_and(is_asked)
         || matches!(fact.fact, Fact::Answer { .. }) && links.first().is_none_or(has_same_subject);
     if !is_complete && !is_misconfigured(fact, recording) {

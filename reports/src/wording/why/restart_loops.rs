@@ -1,10 +1,10 @@
 //! Explains replicas whose tasks keep ending at the end of the run.
 
 use sim_core::Recording;
-use sim_core::record::restart_loops::{RestartLoop, tasks_by_replica};
 use sim_core::kernel::SortedMap;
 use sim_core::model::spec::DEFAULT_RESTART_DELAY;
 use sim_core::model::{ContainerEvent, Fact, FactRecord, RestartPolicy, Service, Subject, TaskId};
+use sim_core::record::restart_loops::{RestartLoop, tasks_by_replica};
 
 use crate::analysis::task_ends::{TaskError, kind_of_end, task_failures};
 use crate::say;
@@ -67,7 +67,7 @@ fn of_kind(
         let unhealthy = became_unhealthy(last.fact.subject(), recording);
         return Some(say!(locale, "why-restart-loop", names, count, ended, since, unhealthy, delay, limit));
     }
-    let detail = describe(last, objects, locale).detail;
+    let detail = describe(last, recording, locale).detail;
     let is_uniform = failures.iter().all(|end| TaskError::of(&end.fact) == TaskError::of(&last.fact));
     let detail = if is_uniform { detail } else { say!(locale, "why-last-error", detail) };
     let total = match task_failures(service.id, recording).count() {

@@ -4,8 +4,8 @@
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::metrics::impact::ServiceImpact;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
+use sim_core::metrics::impact::ServiceImpact;
 use sim_core::model::{ObjectId, ServiceId, TrafficId};
 
 use crate::analysis::answer::RunAnswer;

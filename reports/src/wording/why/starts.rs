@@ -5,7 +5,9 @@ use sim_core::kernel::{SortIndirect, SortedMap};
 use sim_core::model::details::ObjectKind;
 use sim_core::model::explanation::PlacementOutcome;
 use sim_core::model::spec::MountKind;
-use sim_core::model::{Explanation, FactRecord, FileKind, NodeId, ServiceId, Task, TaskId, TaskSpec, TaskState};
+use sim_core::model::{
+    Explanation, FactRecord, FileKind, NodeId, ServiceId, Task, TaskId, TaskSpec, TaskState,
+};
 
 use crate::analysis::task_ends::{TaskError, failed_start};
 use crate::wording::locale::Locale;

@@ -2,11 +2,14 @@
 
 use sim_core::Recording;
 use sim_core::client::pretty;
-use sim_core::metrics::obstacles::UpdateOutcome;
-use sim_core::metrics::conditions::Conditions;
 use sim_core::kernel::SortedSet;
+use sim_core::metrics::conditions::Conditions;
 use sim_core::metrics::keys;
-use sim_core::model::{Availability, Fact, FactRecord, HostId, NodeId, NodeState, ServiceId, ServiceMode, Subject, TaskId, TaskState, UpdateState};
+use sim_core::metrics::obstacles::UpdateOutcome;
+use sim_core::model::{
+    Availability, Fact, FactRecord, HostId, NodeId, NodeState, ServiceId, ServiceMode, Subject, TaskId,
+    TaskState, UpdateState,
+};
 
 use super::clauses::clause;
 use crate::analysis::absences::{AbsenceReason, absences};

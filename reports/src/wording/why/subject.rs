@@ -1,9 +1,9 @@
 //! Finds the subject that a name refers to.
 use std::fmt;
 
-use sim_core::model::{Fact, FactRecord, ObjectId, Subject, TaskId, TaskState, TrafficId};
 use sim_core::kernel::SortedSet;
 use sim_core::metrics::ObjectIndex;
+use sim_core::model::{Fact, FactRecord, ObjectId, Subject, TaskId, TaskState, TrafficId};
 
 use super::{commands, quorum};
 use crate::Run;

@@ -1,7 +1,7 @@
 //! The sentences with which an answer begins, the most important first.
 
-use sim_core::metrics::impact::ServiceImpact;
 use sim_core::kernel::SortedSet;
+use sim_core::metrics::impact::ServiceImpact;
 use sim_core::model::{ServiceId, ServiceMode, Subject, TaskState};
 
 use super::conclusions::{Conclusions, conclusions, still_holds, whereabouts, without_tasks};

@@ -1,6 +1,6 @@
 //! Why requests of a traffic source have failed or were late.
-use sim_core::metrics::impact::ServiceImpact;
 use sim_core::kernel::SimTime;
+use sim_core::metrics::impact::ServiceImpact;
 use sim_core::model::{ObjectId, TrafficId};
 
 use super::slowness;

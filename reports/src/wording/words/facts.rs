@@ -1,9 +1,13 @@
 //! Gives each fact its detail. Docker's own messages become plain words where they are known.
+use sim_core::Recording;
 use sim_core::client::pretty;
-use sim_core::model::{Fact, ContainerEvent, FactRecord, HostId, Loss, RaftRole, SessionEvent, Subject, TaskId, TaskState, UpdateState};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::node::{CallFailure, NodeMessage};
 use sim_core::model::task::NonZeroExit;
+use sim_core::model::{
+    ContainerEvent, Fact, FactRecord, HostId, Loss, RaftRole, SessionEvent, Subject, TaskId, TaskState,
+    UpdateState,
+};
 
 use super::requests::requests_failed;
 use super::{availability, typed};
@@ -35,20 +39,21 @@ pub(crate) struct Wording {
 
 /// A fact in words, as far as they do not depend on other facts. The narrator adds the rest: the names of faults, the
 /// age of tasks, and what a new spec changes.
-pub(crate) fn describe(record: &FactRecord, objects: &ObjectIndex, locale: Locale) -> Wording {
+pub(crate) fn describe(record: &FactRecord, recording: &Recording, locale: Locale) -> Wording {
+    let objects = &recording.census;
     let list = |tasks: &[TaskId]| locale.enumerate(tasks.iter().map(|task| objects.task_name(*task))).text;
-    describe_naming(record, objects, &list, locale)
+    describe_naming(record, recording, &list, locale)
 }
 
 /// Like [`describe`], with a function that lists the tasks in the detail.
 pub(crate) fn describe_naming(
     record: &FactRecord,
-    objects: &ObjectIndex,
+    recording: &Recording,
     list: &dyn Fn(&[TaskId]) -> String,
     locale: Locale,
 ) -> Wording {
-    let kind = kind_of(record, objects);
-    let detail = detail(record, kind, objects, list, locale);
+    let kind = kind_of(record, &recording.census);
+    let detail = detail(record, kind, recording, list, locale);
     Wording { kind, subject: record.fact.subject(), age: Age::Current, detail }
 }
 
@@ -57,10 +62,11 @@ pub(crate) fn describe_naming(
 fn detail(
     record: &FactRecord,
     kind: FactKind,
-    objects: &ObjectIndex,
+    recording: &Recording,
     list: &dyn Fn(&[TaskId]) -> String,
     locale: Locale,
 ) -> String {
+    let objects = &recording.census;
     let host = |host: &HostId| objects.names().host(*host).to_owned();
     match &record.fact {
         Fact::Command { line, host: on, .. } => {
@@ -104,7 +110,7 @@ fn detail(
             say!(locale, "detail-exit-on", code = code.to_string(), host = host(on))
         }
         Fact::Container { host: on, .. } if kind.weight() == Weight::Step => host(on),
-        Fact::RequestsFailed(failed) => requests_failed((record.id, failed), false, objects, list, locale),
+        Fact::RequestsFailed(failed) => requests_failed((record.id, failed), false, recording, list, locale),
         Fact::Backends { tasks, .. } => list(tasks),
         _ => String::new(),
     }

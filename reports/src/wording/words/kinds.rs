@@ -61,7 +61,7 @@ impl FactKind {
             Self::Fault => phrase(OWN_WORDS).tone(Tone::Fault),
             Self::Repair => phrase(OWN_WORDS).tone(Tone::Fault),
             Self::WithoutEffect => phrase(OWN_WORDS),
-            Self::Note => phrase(OWN_WORDS).tone(Tone::Faint),
+            Self::Note | Self::Detail => phrase(OWN_WORDS).tone(Tone::Faint),
 
             // Managers
             Self::Elected => phrase("fact-elected").continues(),

@@ -1,5 +1,5 @@
 //! Failed requests in words.
-use sim_core::metrics::ObjectIndex;
+use sim_core::Recording;
 use sim_core::model::{FactId, Failure, FailureCause, HostId, RequestsFailed, TaskId};
 
 use crate::say;
@@ -23,10 +23,11 @@ pub(crate) fn cause_name(cause: FailureCause, locale: Locale) -> String {
 pub(crate) fn requests_failed(
     (id, failed): (FactId, &RequestsFailed),
     repeats: bool,
-    objects: &ObjectIndex,
+    recording: &Recording,
     list: &dyn Fn(&[TaskId]) -> String,
     locale: Locale,
 ) -> String {
+    let objects = &recording.census;
     let host = |host: Option<HostId>| {
         host.map_or_else(|| say!(locale, "failure-some-node"), |host| objects.names().host(host).to_owned())
     };
@@ -71,7 +72,7 @@ pub(crate) fn requests_failed(
     let what = failed.detail().map_or(what, |detail| {
         crate::wording::failure_details::failure_detail(detail, &entry, &task, locale)
     });
-    in_context((id, failed), what, repeats, objects, list, locale)
+    in_context((id, failed), what, repeats, recording, list, locale)
 }
 
 /// Adds the cause, the proxy and the call to the words for `what` has happened to requests.
@@ -79,11 +80,12 @@ pub(crate) fn in_context(
     (id, failed): (FactId, &RequestsFailed),
     what: String,
     repeats: bool,
-    objects: &ObjectIndex,
+    recording: &Recording,
     list: &dyn Fn(&[TaskId]) -> String,
     locale: Locale,
 ) -> String {
-    let what = match objects.proxy_failure(id) {
+    let objects = &recording.census;
+    let what = match recording.proxy_failure(id) {
         Some(at_proxy) => {
             let task = failed.task.map_or_else(|| say!(locale, "failure-some-task"), |task| list(&[task]));
             let tasks = if repeats { LostAt::Loop(&task) } else { LostAt::Tasks(&task, 1) };

@@ -1,10 +1,10 @@
 //! Exact names of tasks. All tasks of a slot are called `web.2`; `web.2#3` is the third of them.
 use std::sync::OnceLock;
 
-use sim_core::record::restart_loops::replica;
 use sim_core::kernel::SortedMap;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::TaskId;
+use sim_core::record::restart_loops::replica;
 
 use super::enumerate::{Enumeration, enumerate_tasks};
 use crate::analysis::task_names::numbers;

@@ -11,8 +11,6 @@ use crate::{FromJson, ReadError, Scalars, read};
 pub type Pairs = BTreeMap<String, String>;
 
 objects! {
-    exhaustive
-
     /// A driver and its options.
     struct Driver {
         /// Its name.

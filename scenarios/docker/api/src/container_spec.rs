@@ -147,10 +147,6 @@ objects! {
         /// Options of the file system: each is a name, or a name and a value.
         "Options" options: Vec<Vec<String>>,
     }
-}
-
-objects! {
-    exhaustive
 
     /// The labels of a container for SELinux.
     struct SelinuxContext {

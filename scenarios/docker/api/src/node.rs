@@ -84,3 +84,11 @@ objects! {
         "Addr" addr: String,
     }
 }
+
+impl Node {
+    /// True if it is to be a manager.
+    #[must_use]
+    pub fn is_manager(&self) -> bool {
+        self.spec.role == "manager"
+    }
+}

@@ -29,10 +29,6 @@ objects! {
         /// Its spec.
         "Spec" spec: ConfigSpec,
     }
-}
-
-objects! {
-    exhaustive
 
     /// The spec of a secret.
     struct SecretSpec {

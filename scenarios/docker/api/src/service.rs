@@ -113,10 +113,6 @@ objects! {
         /// `ingress` or `host`; empty for `ingress`.
         "PublishMode" publish_mode: String,
     }
-}
-
-objects! {
-    exhaustive
 
     /// How many tasks a service has. One field is set.
     struct ServiceMode {

@@ -119,10 +119,6 @@ objects! {
         /// The name.
         "Value" value: String,
     }
-}
-
-objects! {
-    exhaustive
 
     /// A number of resources of one kind.
     struct DiscreteResource {
@@ -184,5 +180,19 @@ objects! {
         "Aliases" aliases: Vec<String>,
         /// Options of the driver.
         "DriverOpts" driver_opts: Pairs,
+    }
+}
+
+impl Task {
+    /// True if it runs and is meant to.
+    #[must_use]
+    pub fn is_running(&self) -> bool {
+        self.status.state == "running" && self.desired_state == "running"
+    }
+
+    /// True if it has ended.
+    #[must_use]
+    pub fn has_ended(&self) -> bool {
+        matches!(self.status.state.as_str(), "complete" | "shutdown" | "failed" | "rejected")
     }
 }

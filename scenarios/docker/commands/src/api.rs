@@ -6,7 +6,10 @@ mod swarm;
 use std::sync::Arc;
 
 use docker_api::{FromJson, ReadError};
-use sim_core::model::command::{FileCommand, NetworkCommand, NodeReference, ServiceCommand, ServiceCreate, StackCommand, SwarmCommand, NodeCommand};
+use sim_core::model::command::{
+    FileCommand, NetworkCommand, NodeCommand, NodeReference, ServiceCommand, ServiceCreate, StackCommand,
+    SwarmCommand,
+};
 use sim_core::model::spec::{ContainerBlocks, MountBlock};
 use sim_core::model::{DockerCommand, NodeRole};
 

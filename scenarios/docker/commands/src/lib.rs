@@ -26,10 +26,9 @@ pub use {
     error::CommandError,
     line::{
         FindHost, PastedCommand, PastedText, Surroundings, address_pool, check_shell, command_words,
-        deploy_of_objects, host_names_of_first_line, ignored_flags, next_words, no_command,
-        nth_node, parse_command, placeholder, split_prompt, stack_deploy, stack_refusal,
-        straightened, typed_key, usage,
+        deploy_of_objects, host_names_of_first_line, ignored_flags, next_words, no_command, nth_node,
+        parse_command, placeholder, split_prompt, stack_deploy, stack_refusal, straightened, typed_key,
+        usage,
     },
     replicas::ReplicaCount,
 };
-

@@ -38,17 +38,17 @@ use clap::{ArgAction, Command, FromArgMatches, Subcommand};
 use sim_core::model::{ContainerAction, DockerCommand, FileKind, HostId};
 
 use self::image::ImageArgs;
-use self::surroundings::STANDARD_INPUT;
-use crate::error::{CommandError, CommandProblem};
-use crate::shell;
 pub use self::node::nth_node;
 pub use self::pasted::{PastedCommand, PastedText, placeholder, straightened};
 pub use self::prompt::{host_names_of_first_line, split_prompt};
 pub use self::stack::{deploy_of_objects, stack_deploy, stack_refusal};
+use self::surroundings::STANDARD_INPUT;
 pub use self::surroundings::Surroundings;
 pub use self::swarm::typed_key;
 pub use self::swarm_networking::address_pool;
 pub use self::usage::{command_words, next_words, usage};
+use crate::error::{CommandError, CommandProblem};
+use crate::shell;
 
 /// Finds a host by name or address.
 pub type FindHost<'a> = &'a dyn Fn(&str) -> Option<HostId>;
@@ -70,7 +70,6 @@ pub fn check_shell(line: &str) -> Result<(), CommandError> {
         _ => Ok(()),
     }
 }
-
 
 /// Parses the words after `docker`, or an [`api`](crate::api) request whose body is the input.
 ///

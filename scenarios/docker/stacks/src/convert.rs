@@ -4,10 +4,10 @@ mod service;
 
 use std::collections::BTreeSet;
 
-use crate::api::{ConfigSpec, Driver, Ipam, IpamPool, NetworkSpec, Pairs, SecretSpec, ServiceSpec};
 use crate::client::{Client, FileError};
 use crate::compose::{Compose, FileObject, Service};
 use crate::error::ErrorKind;
+use docker_api::{ConfigSpec, Driver, Ipam, IpamPool, NetworkSpec, Pairs, SecretSpec, ServiceSpec};
 
 /// The label that tells to which stack an object belongs.
 pub const STACK_LABEL: &str = "com.docker.stack.namespace";
@@ -85,8 +85,12 @@ impl Converter<'_> {
                 networks.external.extend(Some(network.name).filter(|name| !is_built_in(name)));
                 continue;
             }
-            let pools = network.ipam.config.into_iter().map(|pool| IpamPool { subnet: pool.subnet });
-            let ipam = Ipam { driver: network.ipam.driver, config: pools.collect() };
+            let pools = network
+                .ipam
+                .config
+                .into_iter()
+                .map(|pool| IpamPool { subnet: pool.subnet, ..IpamPool::default() });
+            let ipam = Ipam { driver: network.ipam.driver, config: pools.collect(), ..Ipam::default() };
             networks.to_create.push(NetworkSpec {
                 name: self.name(&network.name, key),
                 driver: if network.driver.is_empty() { "overlay".to_owned() } else { network.driver },
@@ -95,6 +99,7 @@ impl Converter<'_> {
                 ipam: (ipam != Ipam::default()).then_some(ipam),
                 internal: network.internal,
                 attachable: network.attachable,
+                ..NetworkSpec::default()
             });
         }
         networks.to_create.sort_by(|left, right| left.name.cmp(&right.name));

@@ -5,11 +5,11 @@ use docker_api::Version;
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
-use crate::api::{ConfigSpec, NetworkSpec, Pairs, SecretSpec, ServiceSpec};
 use crate::client::Client;
 use crate::convert::{Converter, IMAGE_LABEL, Problem, STACK_LABEL};
 use crate::error::{ErrorKind, StackError};
 use crate::stack::Stack;
+use docker_api::{ConfigSpec, NetworkSpec, Pairs, SecretSpec, ServiceSpec};
 
 /// The objects that a manager has already, as the Docker Engine API lists them.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

@@ -2,7 +2,6 @@
 //!
 //! The reference is the docker client 28.2.2: the same files give the same networks, secrets, configs and services, or
 //! the same error. A [`Client`] provides the files and the environment.
-pub mod api;
 pub mod client;
 mod compose;
 pub mod conform;
@@ -47,4 +46,3 @@ pub use {
     stack::{Objects, Stack},
     timestamp::Timestamp,
 };
-

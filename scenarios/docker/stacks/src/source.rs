@@ -1,4 +1,6 @@
 //! The text of a stack file, and the positions that errors point at.
+use encoding_rs::{Encoding, UTF_8};
+
 use crate::error::{DetailedError, ErrorDetail, ErrorKind, Help, Location, StackError};
 use crate::limits::Exceeded;
 
@@ -53,23 +55,20 @@ pub(crate) struct Source {
 impl Source {
     /// Reads UTF-8, or UTF-16 with a byte order mark, as PowerShell writes it.
     pub(crate) fn new(name: &str, bytes: &[u8]) -> Result<Self, StackError> {
-        let text = match bytes {
-            [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
-            [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
-            _ => utf8(bytes.strip_prefix(b"\xef\xbb\xbf").unwrap_or(bytes)),
+        let (text, encoding, is_malformed) = UTF_8.decode(bytes);
+        let problem = if is_malformed {
+            malformation(bytes, encoding)
+        } else if text.contains(is_forbidden) {
+            "control characters are not allowed"
+        } else {
+            return Ok(Source { name: name.to_owned(), text: text.into_owned() });
         };
-        let text = text.and_then(|text| match text.contains(is_forbidden) {
-            true => Err("control characters are not allowed"),
-            false => Ok(text),
-        });
-        let source = |text| Source { name: name.to_owned(), text };
-        text.map(source).map_err(|problem| {
-            let (at, help) = match first_unreadable(name, bytes) {
-                Some((at, help)) => (Some(Box::new(at)), help),
-                None => (None, format!("{name} is not a text file; save it as UTF-8")),
-            };
-            StackError { kind: ErrorKind::Yaml, message: format!("yaml: {problem}"), at, help }
-        })
+
+        let (at, help) = match first_unreadable(name, bytes) {
+            Some((at, help)) => (Some(Box::new(at)), help),
+            None => (None, format!("{name} is not a text file; save it as UTF-8")),
+        };
+        Err(StackError { kind: ErrorKind::Yaml, message: format!("yaml: {problem}"), at, help })
     }
 
     /// The error with the name of this file and an excerpt.
@@ -148,24 +147,18 @@ fn first_unreadable(name: &str, bytes: &[u8]) -> Option<(Location, String)> {
     Some((source.location(at), help))
 }
 
-fn utf8(bytes: &[u8]) -> Result<String, &'static str> {
-    String::from_utf8(bytes.to_owned()).map_err(|error| {
-        let error = error.utf8_error();
-        match (error.error_len(), bytes[error.valid_up_to()]) {
-            (None, _) => "incomplete UTF-8 octet sequence",
-            (_, 0xc0..=0xf7) => "invalid trailing UTF-8 octet",
-            _ => "invalid leading UTF-8 octet",
-        }
-    })
-}
-
-fn utf16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, &'static str> {
-    let (pairs, rest) = bytes.as_chunks();
-    if !rest.is_empty() {
-        return Err("incomplete UTF-16 character");
+/// What docker's YAML parser says about bytes that are not valid in their encoding.
+fn malformation(bytes: &[u8], encoding: &Encoding) -> &'static str {
+    if encoding != UTF_8 {
+        let is_cut_off = !bytes.len().is_multiple_of(2);
+        return if is_cut_off { "incomplete UTF-16 character" } else { "unexpected low surrogate area" };
     }
-    let units: Vec<u16> = pairs.iter().copied().map(unit).collect();
-    String::from_utf16(&units).map_err(|_| "unexpected low surrogate area")
+    let error = std::str::from_utf8(bytes).expect_err("the bytes are malformed");
+    match (error.error_len(), bytes[error.valid_up_to()]) {
+        (None, _) => "incomplete UTF-8 octet sequence",
+        (_, 0xc0..=0xf7) => "invalid trailing UTF-8 octet",
+        _ => "invalid leading UTF-8 octet",
+    }
 }
 
 /// True for characters that YAML forbids.

@@ -3,7 +3,6 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
-use crate::api::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
 use crate::client::Client;
 use crate::compose::Compose;
 use crate::convert::{Converter, Problem};
@@ -13,6 +12,7 @@ use crate::placeholders::Placeholders;
 use crate::source::Position;
 use crate::value::{Node, Sources, Value};
 use crate::{image, preprocessed, printer};
+use docker_api::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
 
 /// The files of a stack, read and merged.
 #[derive(Debug)]

@@ -1,15 +1,15 @@
 //! Calendar dates with a time and a UTC offset, as YAML and docker's time flags write them.
 use std::fmt;
 
+use jiff::civil::{DateTime, date};
+
 /// The largest UTC offset that Go accepts.
 const OFFSET_MINUTES_MAX: i32 = 25 * 60;
 
 /// A valid date and time of the Gregorian calendar, with its UTC offset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Timestamp {
-    date: [u32; 3],
-    time: [u32; 3],
-    nanoseconds: u32,
+    local: DateTime,
     /// Minutes east of UTC.
     offset: i32,
 }
@@ -35,10 +35,8 @@ impl Timestamp {
     /// Nanoseconds since the Unix epoch; negative before 1970.
     #[must_use]
     pub fn unix_nanos(self) -> i128 {
-        let [hour, minute, second] = self.time.map(i128::from);
-        let hours = (day_number(self.date) - day_number([1970, 1, 1])) * 24 + hour;
-        let minutes = hours * 60 + minute - i128::from(self.offset);
-        (minutes * 60 + second) * 1_000_000_000 + i128::from(self.nanoseconds)
+        let since_epoch = self.local.duration_since(date(1970, 1, 1).at(0, 0, 0, 0));
+        since_epoch.as_nanos() - i128::from(self.offset) * 60_000_000_000
     }
 
     /// Parses the timestamps of YAML: `2024-1-31`, `2024-1-31 12:00:00.5` and `2024-1-31T12:00:00+02:00`.
@@ -50,7 +48,7 @@ impl Timestamp {
         if date.find('-') != Some(4) {
             return None;
         }
-        let date = numbers(date, '-', 4)?;
+        let [year, month, day] = numbers(date, '-', 4)?;
         let (time, offset) = match time {
             None => ("0:0:0", 0),
             Some((" ", time)) => (time, 0),
@@ -66,31 +64,19 @@ impl Timestamp {
             },
         };
         let (time, fraction) = time.split_once('.').map_or((time, ""), |(time, fraction)| (time, fraction));
-        let time = numbers(time, ':', 2)?;
+        let [hour, minute, second] = numbers(time, ':', 2)?;
         let nanoseconds = if fraction.is_empty() { 0 } else { number(&format!("{fraction:0<9.9}"), 9..=9)? };
-        let is_valid = (1..=12).contains(&date[1])
-            && (1..=days(date[0], date[1])).contains(&date[2])
-            && time[0] < 24
-            && time[1] < 60
-            && time[2] < 60;
-        is_valid.then_some(Timestamp { date, time, nanoseconds, offset })
+
+        // The numbers of digits keep each part within its type.
+        let [month, day, hour, minute, second] = [month, day, hour, minute, second].map(|part| part as i8);
+        let local = DateTime::new(year as i16, month, day, hour, minute, second, nanoseconds as i32).ok()?;
+        Some(Timestamp { local, offset })
     }
 
     /// As JSON and YAML write it: `2024-01-31T00:00:00Z`.
     pub(crate) fn rfc3339(self) -> String {
         let offset = if self.offset == 0 { "Z".to_owned() } else { self.offset_text(":") };
-        format!("{}T{}{offset}", self.date_text(), self.time_text())
-    }
-
-    fn date_text(self) -> String {
-        let [year, month, day] = self.date;
-        format!("{year:04}-{month:02}-{day:02}")
-    }
-
-    fn time_text(self) -> String {
-        let [hour, minute, second] = self.time;
-        let fraction = format!(".{:09}", self.nanoseconds);
-        format!("{hour:02}:{minute:02}:{second:02}{}", fraction.trim_end_matches('0').trim_end_matches('.'))
+        format!("{}{offset}", self.local)
     }
 
     fn offset_text(self, separator: &str) -> String {
@@ -105,7 +91,7 @@ impl fmt::Display for Timestamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let offset = self.offset_text("");
         let zone = if self.offset == 0 { "UTC" } else { &offset };
-        write!(f, "{} {} {offset} {zone}", self.date_text(), self.time_text())
+        write!(f, "{} {} {offset} {zone}", self.local.date(), self.local.time())
     }
 }
 
@@ -122,33 +108,9 @@ fn number(text: &str, digits: std::ops::RangeInclusive<usize>) -> Option<u32> {
     is_number.then(|| text.parse().ok()).flatten()
 }
 
-/// Counts the days from the beginning of the year 0.
-fn day_number([year, month, day]: [u32; 3]) -> i128 {
-    // The leap years before this one, of which year 0 is the first.
-    let leap_days = year.div_ceil(4) - year.div_ceil(100) + year.div_ceil(400);
-    let in_earlier_months: u32 = (1..month).map(|month| days(year, month)).sum();
-    i128::from(365 * year + leap_days + in_earlier_months + day)
-}
-
-fn days(year: u32, month: u32) -> u32 {
-    match month {
-        2 if year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400)) => 29,
-        2 => 28,
-        4 | 6 | 9 | 11 => 30,
-        _ => 31,
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn each_year_follows_the_last_day_of_the_one_before() {
-        for year in 0..9_999 {
-            assert_eq!(day_number([year + 1, 1, 1]), day_number([year, 12, 31]) + 1, "{year}");
-        }
-    }
 
     #[test]
     fn dates_are_recognized_and_printed_as_in_go() {

@@ -1,9 +1,9 @@
 //! Deployments over existing objects agree with those of the docker client.
 use std::collections::BTreeMap;
 
+use docker_api::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
 use serde::Deserialize;
 use serde_json::{Value, from_value, json};
-use stacks::api::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
 use stacks::{Client, DeployOptions, Existing, FileError, ResolveImage, Stack, StackFile, remove};
 
 /// A recorded deployment.

@@ -2,17 +2,16 @@
 
 use std::collections::BTreeMap;
 
+use docker_api as api;
 use serde_json::{Map, Value, json};
-use sim_core::model::initial_state::{FailureScope, TaskFlag};
 use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
+use sim_core::model::initial_state::{FailureScope, TaskFlag};
 use sim_core::model::{Platform, Slot, TaskState};
-use stacks::api;
 
 use super::with_node_reference;
 use crate::defaults::{task_without_defaults, without_defaults};
 use crate::errors::ErrorClass;
 use crate::history::{Condition, ReplicaHistory, ServiceHistory, TaskRecord};
-use crate::objects::DumpedTask;
 use crate::secrets::proxies::LabelReaders;
 use crate::secrets::remove;
 
@@ -345,7 +344,7 @@ fn state_at_start(task: &TaskRecord<'_>) -> TaskState {
 
 /// The template as the manager has stored it, which decides if a deployment replaces tasks. Only tasks show it without
 /// defaults. They keep their placement when that of the service changes.
-fn stored_template(shown: &api::TaskSpec, tasks: &[&DumpedTask]) -> Option<api::TaskSpec> {
+fn stored_template(shown: &api::TaskSpec, tasks: &[&api::Task]) -> Option<api::TaskSpec> {
     let wanted = task_without_defaults(shown);
     let running_first = tasks.iter().filter(|task| task.is_running()).chain(tasks);
     running_first

@@ -2,9 +2,9 @@
 use std::collections::BTreeMap;
 
 use scenarios::known_images;
-use sim_core::model::unix_path;
 use sim_core::kernel::SortedSet;
 use sim_core::model::command::{STACK_IMAGE_LABEL, STACK_LABEL};
+use sim_core::model::unix_path;
 
 use super::arguments::{self, NextWord};
 use super::proxies::{self, LabelReaders};

@@ -2,15 +2,15 @@
 //!
 //! This hides what is known to be secret, whereas `readable_error` keeps what is known to be harmless. Only the latter is fit for
 //! output that may be stored or shared.
+use docker_api::{ServiceSpec, Task};
 use masking::credential_ends;
 use sim_core::kernel::SortedSet;
-use stacks::api::ServiceSpec;
 
 use super::proxies::LabelReaders;
 use super::remove::remover;
 use super::{HIDDEN, Secret, visit_service};
+use crate::Dump;
 use crate::errors::readable_error;
-use crate::{Dump, DumpedTask};
 
 /// The most words of an error that are shown.
 const WORDS_MAX: usize = 200;
@@ -26,7 +26,7 @@ pub struct MaskedError(Secret);
 impl MaskedError {
     /// The error of a task without the values that a dump would conceal. None if all of it is readable anyway.
     #[must_use]
-    pub fn of_task(task: &DumpedTask, service: &ServiceSpec, dump: &Dump) -> Option<Self> {
+    pub fn of_task(task: &Task, service: &ServiceSpec, dump: &Dump) -> Option<Self> {
         let readers = LabelReaders::of(dump);
         let mut remove = remover(&readers);
         let mut fragments = SortedSet::new();

@@ -1,8 +1,8 @@
 //! Every place where the objects of a swarm have a value that may be secret, except the content of configs and secrets.
 
+use docker_api::{ConfigSpec, Pairs, SecretSpec, ServiceSpec, TaskSpec};
 use sim_core::kernel::SortedMap;
 use stacks::Objects;
-use stacks::api::{ConfigSpec, Pairs, SecretSpec, ServiceSpec, TaskSpec};
 
 use super::readable::split_name;
 use super::{Secret, is_wrapped_line};

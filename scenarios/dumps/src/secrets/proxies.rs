@@ -111,7 +111,7 @@ impl LabelReaders {
     }
 
     /// Learns from the arguments and variables of a container.
-    fn add(&mut self, container: &stacks::api::ContainerSpec) {
+    fn add(&mut self, container: &docker_api::ContainerSpec) {
         let line = container.command.iter().chain(&container.args).map(String::as_str).collect::<Vec<_>>();
         let line = line.join(" ");
         let flags = line.split("--").filter_map(|flag| flag.split_once(['=', ' ']));

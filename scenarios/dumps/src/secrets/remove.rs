@@ -1,6 +1,6 @@
 //! What an import removes: the values that a dump replaces by digests, and credentials in the labels of nodes.
+use docker_api::ServiceSpec;
 use masking::credential_ends;
-use stacks::api::ServiceSpec;
 
 use super::conceal::{Addresses, concealer, replace_node_labels};
 use super::proxies::LabelReaders;

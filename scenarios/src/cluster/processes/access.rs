@@ -3,7 +3,7 @@ use std::net::Ipv4Addr;
 
 use sim_core::model::command::{FileCommand, Listing};
 use sim_core::model::details::DockerError;
-use sim_core::model::setup::{Stimulus, ClientCommand};
+use sim_core::model::setup::{ClientCommand, Stimulus};
 use sim_core::model::{CommandId, DockerCommand, FileKind, HostId};
 
 use crate::cluster::{Cluster, Watcher};
@@ -42,14 +42,16 @@ impl EngineAccess<'_> {
     /// Sends a read to the leader and back, with all the delays and errors of that way. It leaves no fact.
     pub fn ask_leader(&mut self) -> CommandId {
         let cheapest_read = DockerCommand::File(FileCommand::List(FileKind::Config, Listing::default()));
-        let command = ClientCommand { is_probe: true, ..self.cluster.next_command("config ls", cheapest_read) };
+        let command =
+            ClientCommand { is_probe: true, ..self.cluster.next_command("config ls", cheapest_read) };
         self.enter(command)
     }
 
     fn enter(&mut self, command: ClientCommand) -> CommandId {
         let id = command.id;
         self.cluster.controllers.adopt(id);
-        self.cluster.enter(Stimulus::Commands { host: Some(self.host), commands: vec![command] }, self.watcher);
+        self.cluster
+            .enter(Stimulus::Commands { host: Some(self.host), commands: vec![command] }, self.watcher);
         id
     }
 

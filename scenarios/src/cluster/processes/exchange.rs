@@ -1,8 +1,8 @@
 //! The way of one request from a controller to an engine and back, with the interrupt that may hit it.
 use reports::analysis::controllers::{ConnectionFailure, InterruptKind, Interruption, RequestSummary};
-use sim_core::model::{Fault, CommandId, HostId, Place};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::Stimulus;
+use sim_core::model::{CommandId, Fault, HostId, Place};
 use sim_core::run::HostState;
 
 use super::access::EngineAccess;

@@ -1,11 +1,13 @@
 //! One controller on its host: its ticks begin, are skipped or die with that host, and its requests are recorded.
-use reports::analysis::controllers::{ControllerDefect, ControllerLog, LoggedRequest, RequestResult, RequestSummary, Tick, TickEnd};
+use reports::analysis::controllers::{
+    ControllerDefect, ControllerLog, LoggedRequest, RequestResult, RequestSummary, Tick, TickEnd,
+};
+use reports::locale::Locale;
 use reports::wording::controllers::interruption_clause;
 use reports::wording::time::time_as_written;
-use reports::locale::Locale;
-use sim_core::model::{Fault, HostId};
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::setup::Stimulus;
+use sim_core::model::{Fault, HostId};
 use sim_core::run::HostState;
 
 use super::exchange::{Exchange, Outcome};

@@ -178,5 +178,3 @@ impl fmt::Debug for SharedProgram {
 // A program is only asked to start processes, and a run drops these if it panics.
 impl UnwindSafe for SharedProgram {}
 impl RefUnwindSafe for SharedProgram {}
-
-

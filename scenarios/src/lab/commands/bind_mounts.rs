@@ -1,10 +1,10 @@
 //! Tells the engine which hosts lack the source of a bind mount. Only the shell knows their files.
 
 use serde_json::json;
-use sim_core::model::standalone::LocalCommand;
 use sim_core::kernel::SortedSet;
 use sim_core::model::command::{ServiceCommand, SpecChange};
 use sim_core::model::spec::{Mount, MountKind};
+use sim_core::model::standalone::LocalCommand;
 use sim_core::model::template::is_template;
 use sim_core::model::{DockerCommand, HostId};
 

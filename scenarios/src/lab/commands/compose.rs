@@ -5,8 +5,8 @@ mod up;
 mod variables;
 
 use serde_json::{Map, Value};
-use sim_core::kernel::{SortIndirect, SortedSet};
 use sim_core::client::ContainerDetails;
+use sim_core::kernel::{SortIndirect, SortedSet};
 use sim_core::model::HostId;
 use sim_core::model::spec::MountKind;
 

@@ -4,8 +4,8 @@ mod notes;
 use std::net::Ipv4Addr;
 
 use serde_json::{Value, json};
-use sim_core::cluster::probe::Reach;
 use sim_core::client::programs::is_idle;
+use sim_core::cluster::probe::Reach;
 use sim_core::kernel::SimDuration;
 use sim_core::model::setup::SentRequest;
 use sim_core::model::{FailureCause, HostId, Service, TaskId, TransportProtocol};

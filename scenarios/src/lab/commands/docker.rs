@@ -4,12 +4,12 @@ use std::collections::BTreeMap;
 use std::net::{IpAddr, Ipv4Addr};
 
 use shell::{call, with_environment};
-use sim_core::model::standalone::LocalCommand;
 use sim_core::cluster::probe::{Reach, Silence};
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{ServiceCommand, StackCommand, SwarmCommand};
 use sim_core::model::details::ErrorKind;
 use sim_core::model::spec::ContainerOptions;
+use sim_core::model::standalone::LocalCommand;
 use sim_core::model::{CommandId, DockerCommand, HostId, TransportProtocol};
 use stacks::Client;
 
@@ -152,9 +152,7 @@ impl Job<'_> {
         client.variables.extend(self.shell.scope.environment());
         let parsed = self.cluster().parse_with(&line_of(words), input, &client);
         let mut parsed = parsed.map_err(|error| Box::new(Refusal { error, lacks_file: lacks_file.get() }))?;
-        if let (DockerCommand::Swarm(SwarmCommand::Unlock { key }), Some(typed)) =
-            (&mut parsed, input)
-        {
+        if let (DockerCommand::Swarm(SwarmCommand::Unlock { key }), Some(typed)) = (&mut parsed, input) {
             *key = docker::typed_key(typed.trim());
         }
         Ok(ReadCommand { parsed, files: read.take() })
@@ -262,7 +260,7 @@ impl Job<'_> {
         has_input: bool,
     ) {
         let command = &parsed;
-        for (flag, hint) in docker::internal::ignored(&line_of(words)) {
+        for (flag, hint) in docker::line::ignored(&line_of(words)) {
             self.note(
                 "shell-ignored-flag",
                 &[("hint", &hint), ("kind", flag.trim_start_matches('-')), ("names", flag)],

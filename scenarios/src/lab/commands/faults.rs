@@ -2,8 +2,8 @@
 use shell::MISUSE;
 
 use serde_json::Value;
-use sim_core::model::{Fault, HostId, TrafficId};
 use sim_core::kernel::SortedSet;
+use sim_core::model::{Fault, HostId, TrafficId};
 
 use super::super::action::ActionKind;
 use super::super::job::{Job, Outcome, Stop};

@@ -1,16 +1,19 @@
 //! Remarks on what the simulator assumes of images, and of the programs in them.
 use shell::script_at;
 use sim_core::client::full_command;
-use sim_core::model::command::created::created_services;
-use sim_core::model::setup::by_image::image_key;
-use sim_core::model::standalone::{ImageCommand, LocalCommand, StandaloneSpec};
 use sim_core::client::programs::{is_known_program, is_listener, lacks_stop_handler, usual_ports};
+use sim_core::model::command::created::created_services;
 use sim_core::model::command::{ContainerCommand, ServiceCommand, SpecChange, SwarmCommand};
 use sim_core::model::details::LogRemark;
 use sim_core::model::image::ImageReference;
+use sim_core::model::setup::by_image::image_key;
 use sim_core::model::setup::image_name;
 use sim_core::model::spec::ContainerOptions;
-use sim_core::model::{ContainerSpec, DockerCommand, EndpointMode, HostId, NodeRole, NodeState, PortConfig, PublishMode, TaskSpec};
+use sim_core::model::standalone::{ImageCommand, LocalCommand, StandaloneSpec};
+use sim_core::model::{
+    ContainerSpec, DockerCommand, EndpointMode, HostId, NodeRole, NodeState, PortConfig, PublishMode,
+    TaskSpec,
+};
 
 use super::super::job::Job;
 use super::containers::is_toolbox;

@@ -1,8 +1,8 @@
 //! The addresses of a host or a container, and the ports on which a host listens.
 use std::net::{IpAddr, Ipv4Addr};
 
-use sim_core::kernel::SortIndirect;
 use sim_core::cluster::probe::Socket;
+use sim_core::kernel::SortIndirect;
 use sim_core::model::TransportProtocol;
 
 use super::super::job::{Job, Outcome};

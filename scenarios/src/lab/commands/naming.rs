@@ -43,9 +43,7 @@ impl Job<'_> {
             matches!(words[..], ["docker-machine", "create", ..] | ["vagrant", "up", ..])
         };
         let is_file_of_hosts = ["Vagrantfile", "/etc/hosts"].iter().any(|name| text.contains(name));
-        if self.shell.placeholders.is_empty()
-            || is_file_of_hosts
-            || shell::outline(text).iter().any(defines)
+        if self.shell.placeholders.is_empty() || is_file_of_hosts || shell::outline(text).iter().any(defines)
         {
             return Ok(());
         }

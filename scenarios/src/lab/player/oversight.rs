@@ -151,7 +151,7 @@ fn tasks_of(mode: ServiceMode) -> u64 {
 fn asked_for(action: &Action) -> u64 {
     let ActionKind::Docker(docker) = &action.0 else { return 0 };
     let replicas = |change: &SpecChange| if let SpecChange::Replicas(count) = change { *count } else { 0 };
-    let counts: Vec<u64> = match &docker.command.command {
+    let counts: Vec<u64> = match &docker.command {
         DockerCommand::Service(ServiceCommand::Create(create) | ServiceCommand::Replace(create)) => {
             vec![tasks_of(create.spec.mode)]
         }

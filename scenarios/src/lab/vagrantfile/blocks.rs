@@ -27,8 +27,7 @@ pub(in crate::lab) fn begins_like_ruby(lines: &[&str]) -> bool {
     let is_neutral = |line: &&&str| {
         line.trim().is_empty()
             || line.starts_with('#')
-            || shell::assignment(line.split(' ').next().unwrap_or_default()).is_some()
-                && !is_only_ruby(line)
+            || shell::assignment(line.split(' ').next().unwrap_or_default()).is_some() && !is_only_ruby(line)
     };
     let mut next = lines.iter().take(limits::SHELL_STATEMENT.max as usize).skip_while(is_neutral);
     !lines[0].trim().is_empty()

@@ -6,8 +6,8 @@ use sim_core::kernel::{Ppm, SimDuration};
 use super::super::reader::{Reader, unit};
 use super::ExpectationReader;
 use crate::error::{Location, Problem};
-use crate::expect::objective::{ANY_DURATION, ANY_SHARE, Objective};
 use crate::expect::When;
+use crate::expect::objective::{ANY_DURATION, ANY_SHARE, Objective};
 use crate::file::{BoundsFile, NumberOrBounds, TextOrTable};
 use crate::units;
 

@@ -1,4 +1,6 @@
 //! Dates and times of day in a load file, in nanoseconds. Dates count from the year 1900.
+use jiff::civil::Date;
+
 use super::column::{DAY, HOUR, MINUTE};
 use crate::units;
 
@@ -66,23 +68,14 @@ pub(super) fn compact_date(cell: &str) -> Option<u64> {
 
 /// The beginning of a day between 1901 and 2099. A year of two digits is between 1969 and 2068, as in POSIX.
 fn midnight(year: &str, month: &str, day: &str) -> Option<u64> {
-    let year = match (year.len(), year.parse::<u64>().ok()?) {
+    let year = match (year.len(), year.parse::<i16>().ok()?) {
         (2, year @ 0..=68) => 2000 + year,
         (2, year) => 1900 + year,
         (_, year @ 1901..=2099) => year,
         _ => return None,
     };
-    let month: u64 = month.parse().ok()?;
-    let days_in_month = match month {
-        2 => 28 + u64::from(year.is_multiple_of(4)),
-        4 | 6 | 9 | 11 => 30,
-        1 | 3 | 5 | 7 | 8 | 10 | 12 => 31,
-        _ => return None,
-    };
-    let day = day.parse::<u64>().ok().filter(|day| (1..=days_in_month).contains(day))?;
-    // With years that begin in March, the leap day is the last one.
-    let (year, month) = if month < 3 { (year - 1901, month + 9) } else { (year - 1900, month - 3) };
-    Some((365 * year + year / 4 + (153 * month + 2) / 5 + day) * DAY)
+    let day = Date::new(year, month.parse().ok()?, day.parse().ok()?).ok()?;
+    day.duration_since(Date::constant(1900, 1, 1)).as_nanos().try_into().ok()
 }
 
 /// `01:00`, `0100` or `01`.

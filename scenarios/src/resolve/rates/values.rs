@@ -1,7 +1,7 @@
 //! The column of rates in a load file, and its unit. What could be meant in two ways is an error.
 use reports::analysis::load_files::LoadUnit;
-use sim_core::model::setup::rate_curve::RATE_UNIT;
 use sim_core::kernel::SimDuration;
+use sim_core::model::setup::rate_curve::RATE_UNIT;
 
 use super::column::{Column, RATE_NAMES, SECOND, TableError, is_plain, nanos_in, unit_in, words};
 use super::numbers;

@@ -2,8 +2,8 @@
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 
-use sim_core::model::command::created::created_services;
 use sim_core::kernel::SimTime;
+use sim_core::model::command::created::created_services;
 use sim_core::model::command::{JoinToken, ServiceCommand, SpecChange, StackCommand, SwarmCommand};
 use sim_core::model::setup::{ClientCommand, Stimulus};
 use sim_core::model::{CommandId, DockerCommand, HostId};

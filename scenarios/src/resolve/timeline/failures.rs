@@ -1,8 +1,8 @@
 //! `failures`: processes that add faults and repairs to the timeline.
 use std::ops::RangeInclusive;
 
-use sim_core::model::Fault;
 use sim_core::kernel::SimDuration;
+use sim_core::model::Fault;
 
 use super::super::faults::{self, Target};
 use super::super::reader::{HERE, Read, Reader, position};
@@ -50,8 +50,8 @@ impl Timeline<'_> {
             let entries_per_failure = faults.len() * (1 + usize::from(time_to_repair.is_some()));
             let (line, faults, repair) = (at.line, faults.into(), time_to_repair);
             let process = FailureProcess { entry, line, label, stream, faults, between, repair };
-            let spent =
-                crate::fault_plan::draw_process(process, self.seed, end).try_for_each(|_| self.repeated.spend(entries_per_failure));
+            let spent = crate::fault_plan::draw_process(&process, self.seed, end)
+                .try_for_each(|_| self.repeated.spend(entries_per_failure));
             if let Err(exceeded) = spent {
                 return reader.exceed(at, exceeded);
             }

@@ -4,12 +4,12 @@
 use std::cell::{OnceCell, RefCell};
 use std::ops::{Range, RangeInclusive};
 
-use reports::analysis::sites::{Site, SiteList};
 use reports::analysis::sites::availability::{SiteImpact, SiteMeter};
+use reports::analysis::sites::{Site, SiteList};
 use sim_core::Simulation;
-use sim_core::kernel::{Ratio, Ppm, SimDuration, SimTime, SortedMap};
-use sim_core::metrics::impact::{RequestOutcomes, ServiceImpact, WHOLE_RUN};
+use sim_core::kernel::{Ppm, Ratio, SimDuration, SimTime, SortedMap};
 use sim_core::metrics::history::ServiceHistory;
+use sim_core::metrics::impact::{RequestOutcomes, ServiceImpact, WHOLE_RUN};
 use sim_core::model::{ObjectId, TrafficId};
 use sim_core::traffic::Counts;
 

@@ -2,10 +2,10 @@
 use std::ops::Range;
 
 use reports::wording::time::time_as_written;
-use sim_core::metrics::impact::is_from_users;
+use sim_core::kernel::{SimTime, SortIndirect, SortedSet};
 use sim_core::metrics::conditions::Conditions;
+use sim_core::metrics::impact::is_from_users;
 use sim_core::model::{Fault, ObjectId, TrafficId};
-use sim_core::kernel::{SortIndirect, SimTime, SortedSet};
 
 use super::{sending, whole_second};
 use crate::declared::Reason;

@@ -3,8 +3,8 @@ use std::ops::Range;
 
 use serde_json::{Value, json};
 use sim_core::Recording;
-use sim_core::metrics::impact::{LatencyRise, RequestOutcomes, ServiceImpact};
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::metrics::impact::{LatencyRise, RequestOutcomes, ServiceImpact};
 use sim_core::model::{ObjectId, TrafficId};
 
 use super::{CURLS, Difference, States, is_curl};

@@ -3,7 +3,7 @@
 //! Each case starts the programs anew, so those that reach something new in a controller come first.
 use reports::analysis::controllers::{ControllerDefect, ControllerLog, InterruptKind, Tick, TickEnd};
 use reports::analysis::untested::{Untested, UntestedKind};
-use sim_core::kernel::{SortIndirect, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimTime, SortIndirect, SortedMap, SortedSet};
 
 use super::base::Base;
 use super::case::{Case, Outcome};

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use reports::analysis::untested::Untested;
 use reports::analysis::verdict_notes::VerdictNotes;
-use scenarios::edit::{self, yaml};
 use scenarios::budget::work;
+use scenarios::edit::{self, yaml};
 use scenarios::runner::{self, RunOptions, RunOutcome, StateHashes, Verdict};
 use scenarios::sites::{SiteList, sites_of_cluster};
 use scenarios::{Cluster, Scenario, ScenarioErrors, When};

@@ -3,7 +3,9 @@ use scenarios::runner::RunObserver;
 use sim_core::View;
 use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::metrics::ObjectIndex;
-use sim_core::model::{ContainerEvent, Fact, FactRecord, HostId, NodeId, ServiceId, Slot, Subject, TaskId, TaskState};
+use sim_core::model::{
+    ContainerEvent, Fact, FactRecord, HostId, NodeId, ServiceId, Slot, Subject, TaskId, TaskState,
+};
 
 /// Whose crash follows a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -4,7 +4,7 @@
 use std::cmp::Reverse;
 use std::collections::VecDeque;
 
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::model::{ObjectId, ServiceId};
 
 use super::base::{Base, Properties};

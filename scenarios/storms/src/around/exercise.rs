@@ -2,9 +2,9 @@
 use reports::analysis::untested::{Untested, UntestedKind};
 use scenarios::Scenario;
 use scenarios::runner::RunObserver;
-use sim_core::model::{Fault as Fault, CommandId, Fact, FactId, FactRecord, HostId, Place, ServiceMode};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
+use sim_core::model::{CommandId, Fact, FactId, FactRecord, Fault, HostId, Place, ServiceMode};
 
 use super::kinds::{FaultKind, StepKind};
 

@@ -1,8 +1,8 @@
 //! Starts cases from forks of one run, instead of reading their files and running them from time zero.
 use scenarios::cluster::Harness;
-use scenarios::runner::paused::{PausedRun, can_fork};
 use scenarios::runner::RunObserver;
-use sim_core::kernel::{SortIndirect, SimTime, SortedMap};
+use scenarios::runner::paused::{PausedRun, can_fork};
+use sim_core::kernel::{SimTime, SortIndirect, SortedMap};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::FactRecord;
 use sim_core::model::setup::{Stimulus, TimelineEntry};
@@ -89,7 +89,7 @@ impl<'a> Forks<'a> {
         // The commands of a harness would get other ids than beside a file.
         case.may_fork
             && (self.harness.is_none() || case.is_at_point())
-            && can_fork(setup)
+            && can_fork(&self.base.scenario)
             && !self.base.targets.times(&case.steps).any(meets_own_entry)
     }
 

@@ -1,7 +1,7 @@
 //! The faults that a search aims at controllers: at each of their requests, and shortly before their ticks.
 use reports::analysis::controllers::{ControllerLog, InterruptKind, Interruption, LoggedRequest, Tick};
-use reports::wording::controllers::interruption_clause;
 use reports::locale::Locale;
+use reports::wording::controllers::interruption_clause;
 use scenarios::When;
 use scenarios::controllers::DeclaredController;
 use serde_json::{Value, json};

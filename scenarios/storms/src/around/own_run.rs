@@ -3,7 +3,7 @@ use std::ops::Range;
 
 use scenarios::runner::RunOutcome;
 use scenarios::zones;
-use sim_core::kernel::{SortIndirect, SimTime, SortedMap};
+use sim_core::kernel::{SimTime, SortIndirect, SortedMap};
 use sim_core::metrics::keys;
 use sim_core::model::setup::SwarmPart;
 use sim_core::model::{Availability, Fact, HostId, NodeRole, ServiceId, ServiceMode, Setup, TaskState};

@@ -5,7 +5,7 @@ use reports::phrases::list;
 use scenarios::runner::paused::AddedEntry;
 use scenarios::shell::quote;
 use serde_json::{Map, Value, json};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect};
 
 use super::exercise::{PlannedStep, Target};
 use super::kinds::{CommandKind, FaultKind, StepKind as Kind, host_fault};

@@ -5,7 +5,7 @@ use reports::analysis::roles::Roles;
 use scenarios::profile::{Clue, Role, data_of};
 use scenarios::runner::RunOutcome;
 use serde_json::{Value, json};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::model::{ContainerEvent, DataCertainty, Fact, ServiceId, ServiceMode, TaskState};
 use sim_core::record::Recording;
 use trials::{Impact, impacts};

@@ -2,8 +2,8 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use reports::counted;
 use reports::analysis::untested::{Untested, UntestedKind};
+use reports::counted;
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 
 use super::exercise::{Ending, Exercise, Gap, ServiceUse, StepObserver};

@@ -103,10 +103,6 @@ impl JobSpec {
     }
 }
 
-
-
-
-
 /// A port of a node that leads to one of a container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]

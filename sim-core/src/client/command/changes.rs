@@ -1,5 +1,5 @@
 //! The writes of a command as values.
-use crate::model::details::{ObjectChange, ObjectKind};
+use crate::model::details::{Action, ObjectChange, ObjectKind};
 use crate::protocol::{ApiRequest, ApiResponse, ApiWrite, NodeQuery};
 
 /// The change that a request asks for. `None` for reads, and for changes to the swarm's own settings.
@@ -14,16 +14,20 @@ pub(super) fn requested(request: &ApiRequest, seed: u64) -> Option<ObjectChange>
         | ApiWrite::ScaleService { service, .. }
         | ApiWrite::RollbackService { service } => (Update, Service, service.clone()),
         ApiWrite::RemoveService { service } => (Remove, Service, service.clone()),
-        ApiWrite::UpdateNode { node, .. } | ApiWrite::ReplaceNode { node, .. } | ApiWrite::SetNodeRole { node, .. } => {
-            (Update, Node, node_text(node, seed))
-        }
+        ApiWrite::UpdateNode { node, .. }
+        | ApiWrite::ReplaceNode { node, .. }
+        | ApiWrite::SetNodeRole { node, .. } => (Update, Node, node_text(node, seed)),
         ApiWrite::RemoveNode { node, .. } => (Remove, Node, node_text(node, seed)),
         ApiWrite::CreateNetwork(spec) => (Create, Network, spec.annotations.name.clone()),
         ApiWrite::RemoveNetwork { network } => (Remove, Network, network.clone()),
         ApiWrite::CreateFile(spec) => (Create, File(spec.kind), spec.annotations.name.clone()),
         ApiWrite::UpdateFile(spec) => (Update, File(spec.kind), spec.annotations.name.clone()),
         ApiWrite::RemoveFile { kind, file } => (Remove, File(*kind), file.clone()),
-        ApiWrite::UpdateSwarm(_) | ApiWrite::ConfigureSwarm(_) | ApiWrite::ReplaceSwarm(_) | ApiWrite::RotateJoinToken(_) | ApiWrite::RotateUnlockKey => return None,
+        ApiWrite::UpdateSwarm(_)
+        | ApiWrite::ConfigureSwarm(_)
+        | ApiWrite::ReplaceSwarm(_)
+        | ApiWrite::RotateJoinToken(_)
+        | ApiWrite::RotateUnlockKey => return None,
     };
     Some(ObjectChange { action, kind, name, id: None })
 }

@@ -1,14 +1,13 @@
 //! Runs `docker run` and the other commands that only concern the client's own engine.
 use super::CommandRun;
+use crate::model::DockerCommand;
 use crate::model::standalone::LocalCommand;
 use crate::protocol::{ContainerListing, ContainerState, HostRequest, LocalAnswer};
-use crate::model::DockerCommand;
 
 pub(super) const PRUNE_WARNING: &str =
     "WARNING! This will remove all stopped containers.\nAre you sure you want to continue? [y/N] y\n";
 
 impl CommandRun {
-
     /// Removes the containers that have no process.
     pub(super) fn prune(&mut self, containers: &[ContainerListing]) {
         let stopped = containers

@@ -233,7 +233,9 @@ fn done(request: &ApiWrite, seed: u64) -> String {
         | ApiWrite::RemoveService { service } => format!("{service}\n"),
         ApiWrite::RemoveNetwork { network } => format!("{network}\n"),
         ApiWrite::RemoveFile { file, .. } => format!("{file}\n"),
-        ApiWrite::UpdateNode { node, .. } | ApiWrite::ReplaceNode { node, .. } | ApiWrite::RemoveNode { node, .. } => {
+        ApiWrite::UpdateNode { node, .. }
+        | ApiWrite::ReplaceNode { node, .. }
+        | ApiWrite::RemoveNode { node, .. } => {
             format!("{}\n", node_text(node, seed))
         }
         ApiWrite::SetNodeRole { node, role: NodeRole::Manager } => {
@@ -242,7 +244,9 @@ fn done(request: &ApiWrite, seed: u64) -> String {
         ApiWrite::SetNodeRole { node, role: NodeRole::Worker } => {
             format!("Manager {} demoted in the swarm.\n", node_text(node, seed))
         }
-        ApiWrite::UpdateSwarm(_) | ApiWrite::ConfigureSwarm(_) | ApiWrite::ReplaceSwarm(_) => "Swarm updated.\n".to_owned(),
+        ApiWrite::UpdateSwarm(_) | ApiWrite::ConfigureSwarm(_) | ApiWrite::ReplaceSwarm(_) => {
+            "Swarm updated.\n".to_owned()
+        }
         ApiWrite::RotateJoinToken(role) => {
             format!("Successfully rotated {} join token.\n\n", role.name().to_lowercase())
         }

@@ -11,8 +11,11 @@ use crate::client::plan::{Ask, OwnHost};
 use crate::client::table::TextTable;
 use crate::client::{DisplayContext, service_table, task_table};
 use crate::kernel::{SimDuration, SortIndirect, StateDigest};
-use crate::model::command::{DockerCommand, Listing, ResolveImage, STACK_IMAGE_LABEL, STACK_LABEL, ServiceCreate, StackCommand, StackDeploy};
-use crate::model::details::{DockerError, ErrorKind, ObjectChange, ObjectKind};
+use crate::model::command::{
+    DockerCommand, Listing, ResolveImage, STACK_IMAGE_LABEL, STACK_LABEL, ServiceCreate, StackCommand,
+    StackDeploy,
+};
+use crate::model::details::{Action, DockerError, ErrorKind, ObjectChange, ObjectKind};
 use crate::model::{Annotations, File, FileKind, FileSpec, Network};
 use crate::protocol::{ApiRead, ApiResponse, ApiWrite, Filters, HostRequest, ServiceListing};
 

@@ -2,13 +2,12 @@
 use super::CommandRun;
 use crate::client::EngineError;
 use crate::client::volume::{filtered, volume_json, volume_table};
-use crate::model::{Volume, DockerCommand};
 use crate::model::command::VolumeCommand;
 use crate::model::json::Json;
+use crate::model::{DockerCommand, Volume};
 use crate::volumes::VolumeError;
 
 impl CommandRun {
-
     /// Prints the volumes that a prune has removed. No bytes are simulated.
     pub(super) fn volumes_pruned(&mut self, names: Vec<String>) {
         if !names.is_empty() {

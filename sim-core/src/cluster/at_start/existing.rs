@@ -6,10 +6,13 @@ use crate::client::NodeIds;
 use crate::kernel::{SimTime, SortIndirect};
 use crate::manager::allocator::{AllocatorStep, Need, NewAllocator, write};
 use crate::manager::api::existing_spec;
-use crate::model::{Setup, File, HostId, JobStatus, Meta, Network, NetworkSpec, NodeId, ObjectId, Service, ServiceSpec, Task, TaskState, TaskStatus, UpdateStatus};
 use crate::model::command::ServiceCreate;
 use crate::model::initial_state::InitialIngress;
 use crate::model::setup::{ExistingObjects, ExistingService, ExistingTask};
+use crate::model::{
+    File, HostId, JobStatus, Meta, Network, NetworkSpec, NodeId, ObjectId, Service, ServiceSpec, Setup, Task,
+    TaskState, TaskStatus, UpdateStatus,
+};
 use crate::protocol::Effects;
 use crate::store::{Store, Transaction};
 

@@ -6,7 +6,10 @@ use std::net::Ipv4Addr;
 use super::Visibility;
 use crate::cluster::{SimulatedCluster, View};
 use crate::model::setup::Need;
-use crate::model::{Absence, Fact, FactId, Failure, HostId, MissingNeed, NeedFact, NeedReaction, NetworkId, Service, ServiceId, Task, TaskId, TransportProtocol};
+use crate::model::{
+    Absence, Fact, FactId, Failure, HostId, MissingNeed, NeedFact, NeedReaction, NetworkId, Service,
+    ServiceId, Task, TaskId, TransportProtocol,
+};
 use crate::protocol::Effects;
 use crate::store::Store;
 use crate::traffic::ClusterView;
@@ -203,8 +206,6 @@ impl SimulatedCluster {
             (need.name.as_str().into(), need.port.map(u64::from), self.is_checked(task));
         let missing = MissingNeed { task, name, port, reason, provider, reaction, is_checked };
         let cause = because.filter(|_| reason == Absence::Unreachable).unwrap_or(effects.cause());
-        effects.because(cause, |effects| {
-            effects.fact(Fact::Need(NeedFact::Missing(missing)))
-        });
+        effects.because(cause, |effects| effects.fact(Fact::Need(NeedFact::Missing(missing))));
     }
 }

@@ -196,7 +196,7 @@ impl SimulatedCluster {
         let lacking = usage.bytes_at(now).saturating_sub(bytes);
         let mut shares = Vec::new();
         for task in self.programs().on_host(host) {
-            let Some(memory) = self.memory_of(task) else { continue };
+            let Some(memory) = self.program(task).memory else { continue };
             let is_newcomer = newcomer.is_some_and(|newcomer| newcomer.task == task);
             let withheld = if is_newcomer { lacking } else { 0 };
             shares.push(MemoryShare { task, used_bytes: memory.bytes_at(now).saturating_sub(withheld) });

@@ -102,8 +102,7 @@ impl SimulatedCluster {
             }
             return self.programs_mut().wake(task, timer, failed_at + pause, effects);
         }
-        effects
-            .fact(Fact::Need(NeedFact::Met { task, waited: now.since(started) }));
+        effects.fact(Fact::Need(NeedFact::Met { task, waited: now.since(started) }));
         self.begin_work(task, effects);
     }
 }

@@ -2,16 +2,18 @@
 use shell::is_shell;
 
 use super::{SimulatedCluster, wake_at};
-use crate::client::programs::{asks_for_version, executes_flag, flag_as_program, lacks_bash, lacks_stop_handler};
+use crate::client::programs::{
+    asks_for_version, executes_flag, flag_as_program, lacks_bash, lacks_stop_handler,
+};
 use crate::client::{EngineError, exposed_ports};
 use crate::kernel::{SimDuration, SimTime};
-use crate::model::{TransportProtocol, Fact, HostId, TaskId};
 use crate::model::details::ErrorKind;
 use crate::model::fact::{StandaloneEvent, StandaloneFact};
 use crate::model::program::end::AT_ONCE;
 use crate::model::setup::{Exit, ImageProfile};
 use crate::model::spec::ContainerOptions;
 use crate::model::standalone::{Phase, PowerLoss, Standalone};
+use crate::model::{Fact, HostId, TaskId, TransportProtocol};
 use crate::protocol::{ContainerChange, Effects};
 
 /// The exit code of a process that is killed.

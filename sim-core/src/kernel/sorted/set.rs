@@ -164,32 +164,22 @@ impl<T> DoubleEndedIterator for SetIter<'_, T> {
 
 impl<T> ExactSizeIterator for SetIter<'_, T> {}
 
-/// Operations of `BTreeSet` that are not part of the released API of [`SortedSet`].
-pub trait SetOperations<T> {
+impl<T: Ord> SortedSet<T> {
     /// True if `other` has every item of this set.
-    fn is_subset(&self, other: &Self) -> bool;
-
-    /// The items that both sets have, in ascending order.
-    fn intersection<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a T>
-    where
-        T: 'a;
-
-    /// True if the sets have no item in common.
-    fn is_disjoint(&self, other: &Self) -> bool {
-        self.intersection(other).next().is_none()
-    }
-}
-
-impl<T: Ord> SetOperations<T> for SortedSet<T> {
-    fn is_subset(&self, other: &Self) -> bool {
+    #[must_use]
+    pub fn is_subset(&self, other: &Self) -> bool {
         self.iter().all(|item| other.contains(item))
     }
 
-    fn intersection<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a T>
-    where
-        T: 'a,
-    {
+    /// The items that both sets have, in ascending order.
+    pub fn intersection<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a T> {
         self.iter().filter(|item| other.contains(*item))
+    }
+
+    /// True if the sets have no item in common.
+    #[must_use]
+    pub fn is_disjoint(&self, other: &Self) -> bool {
+        self.intersection(other).next().is_none()
     }
 }
 

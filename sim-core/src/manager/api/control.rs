@@ -156,12 +156,10 @@ pub(crate) fn answer_while_starting(
     let api_context = ApiContext { seed, members };
     let write = match request {
         ApiRequest::Read(request) => return read(&request, store, &api_context),
-        ApiRequest::Write(request) => {
-            match prepare(request, based_on, store, &api_context)? {
-                Prepared::Done(response) => return Ok(response),
-                Prepared::Write(write) => write,
-            }
-        }
+        ApiRequest::Write(request) => match prepare(request, based_on, store, &api_context)? {
+            Prepared::Done(response) => return Ok(response),
+            Prepared::Write(write) => write,
+        },
     };
     let (now, cause) = (effects.now(), effects.cause());
     let mut transaction = Transaction::new(store, &mut effects.ids.objects, now, version, cause);

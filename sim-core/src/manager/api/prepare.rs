@@ -17,7 +17,10 @@ use crate::kernel::SortIndirect;
 use crate::model::command::{self, NetworkReference, NodeChange, ServiceCreate, SpecChange};
 use crate::model::image::ImageReference;
 use crate::model::spec::NetworkAttachmentConfig;
-use crate::model::{Cluster, ClusterSpec, ContainerSpec, FileId, FileKind, FileSpec, NetworkId, NetworkSpec, NodeId, NodeRole, NodeSpec, Service, ServiceId, ServiceSpec, TaskSpec};
+use crate::model::{
+    Cluster, ClusterSpec, ContainerSpec, FileId, FileKind, FileSpec, NetworkId, NetworkSpec, NodeId,
+    NodeRole, NodeSpec, Service, ServiceId, ServiceSpec, TaskSpec,
+};
 use crate::protocol::{ApiError, ApiResponse, ApiWrite, NodeQuery, ObjectKind, ReadVersion};
 use crate::store::Store;
 

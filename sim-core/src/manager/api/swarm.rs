@@ -3,10 +3,10 @@ use std::sync::Arc;
 
 use crate::kernel::SimDuration;
 use crate::model::command::{SwarmChange, SwarmUpdate};
+use crate::model::spec::Driver;
 use crate::model::{Cluster, ClusterSpec, HEARTBEAT_EPSILON, NodeRole, RaftConfig};
 use crate::protocol::{ApiError, SpecError, VALIDITY_MIN};
 use crate::store::Transaction;
-use crate::model::spec::Driver;
 
 /// The heartbeat period that stands for those that are too short to be simulated.
 const SHORT_HEARTBEAT_PERIOD: SimDuration = SimDuration::from_secs(1);

@@ -2,7 +2,7 @@
 use std::sync::Arc;
 
 use crate::kernel::{SimDuration, StateDigest, Stream};
-use crate::model::{Setup, HostId, IdMap};
+use crate::model::{HostId, IdMap, Setup};
 
 /// Chooses heartbeat periods, with one random stream per host. A stream outlives leaderships and is created
 /// on first use.
@@ -106,7 +106,7 @@ mod tests {
 
     use super::*;
     use crate::model::ZoneId;
-    use crate::model::setup::{HostSetup, Setup};
+    use crate::model::setup::HostSetup;
 
     fn periods(seed: u64, period_ms: u64, epsilon_ms: u64) -> HeartbeatPeriods {
         let mut setup = Setup::default();

@@ -10,8 +10,8 @@ use crate::manager::reaper::Reaper;
 use crate::manager::role_manager::RoleManager;
 use crate::manager::scheduler::Scheduler;
 use crate::manager::tie_breaker::TieBreaker;
-use crate::model::{Setup, Sabotage};
 use crate::model::setup::{PlacementStrategy, Ties};
+use crate::model::{Sabotage, Setup};
 use crate::protocol::LoopKind;
 
 /// The settings of the control loops.

@@ -11,7 +11,9 @@ use crate::metrics::availability::AvailabilityTracker;
 use crate::model::fact::{DataEvent, MissingNeed, NeedReaction, OomKill};
 use crate::model::notice::Notice;
 use crate::model::obstacle::Obstacle;
-use crate::model::{ContainerEvent, Fact, FactRecord, FactId, HostId, IdMap, NeedFact, ServiceId, TaskId, TaskState};
+use crate::model::{
+    ContainerEvent, Fact, FactId, FactRecord, HostId, IdMap, NeedFact, ServiceId, TaskId, TaskState,
+};
 
 /// The record of obstacles while it is written.
 #[derive(Clone, Debug, Default)]

@@ -2,7 +2,9 @@
 use std::fmt;
 use std::sync::Arc;
 
-use crate::model::go_template::{self, Dialect, ParseError, Problem, Program, Branch, Function, Node, Operand, Pipeline, Term};
+use crate::model::go_template::{
+    self, Branch, Dialect, Function, Node, Operand, ParseError, Pipeline, Problem, Program, Term,
+};
 use crate::model::json::Json;
 
 /// A template, such as `{{.Name}}: {{json .Labels}}`.
@@ -103,7 +105,11 @@ impl Template {
     #[must_use]
     pub fn fields(&self) -> Vec<(FieldPath, FieldUse)> {
         plain_fields(&self.program.nodes).unwrap_or_else(|| {
-            self.program.fields_of_object().into_iter().map(|operand| (path_of(operand), FieldUse::Other)).collect()
+            self.program
+                .fields_of_object()
+                .into_iter()
+                .map(|operand| (path_of(operand), FieldUse::Other))
+                .collect()
         })
     }
 }
@@ -130,7 +136,9 @@ fn plain_fields(nodes: &[Node]) -> Option<Vec<(FieldPath, FieldUse)>> {
             Node::Text(_) => continue,
             Node::Action(pipeline) => match only_command(pipeline)? {
                 [Operand { term: Term::Constant(Json::Text(_)), .. }] => continue,
-                [field] | [Operand { term: Term::Function(Function::Println), .. }, field] => (field, FieldUse::Printed),
+                [field] | [Operand { term: Term::Function(Function::Println), .. }, field] => {
+                    (field, FieldUse::Printed)
+                }
                 [Operand { term: Term::Function(Function::Json), .. }, field] => (field, FieldUse::Other),
                 _ => return None,
             },

@@ -1,8 +1,8 @@
 //! Commands of `docker swarm`.
 use crate::kernel::SimDuration;
-use crate::model::{Availability, HostId, NodeRole, ExternalCa, Labels, RootCertificate};
-use crate::model::spec::Driver;
 use crate::model::setup::SwarmNetworking;
+use crate::model::spec::Driver;
+use crate::model::{Availability, ExternalCa, HostId, Labels, NodeRole, RootCertificate};
 
 /// A command of `docker swarm`.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,13 +6,11 @@
 use std::fmt::Write as _;
 use std::net::Ipv4Addr;
 
-use super::{
-    ContainerEvent, Fact, InfrastructureEvent, NoEffect, ProxyFact, ProxyProblem, RequestsFailed,
-};
+use super::{ContainerEvent, Fact, InfrastructureEvent, NoEffect, ProxyFact, ProxyProblem, RequestsFailed};
 use crate::kernel::{Digest, SimDuration, SortedSet, StateDigest};
 use crate::model::{
-    ContainerAction, EndSignal, Fault, Firewall, HostId, LogOnFullDisk, ObjectId, Packets, Place, RegistryState,
-    SwarmPort,
+    ContainerAction, EndSignal, Fault, Firewall, HostId, LogOnFullDisk, ObjectId, Packets, Place,
+    RegistryState, SwarmPort,
 };
 
 /// The number of names that an [`Announcement`] lists.
@@ -77,7 +75,9 @@ impl StateDigest for Fact {
         match self {
             Fact::Start => {}
             Fact::Command { command, host, line } => add!(digest: command, host, line),
-            Fact::Answer { command, exit, stdout, stderr, took } => add!(digest: command, exit, stdout, stderr, took),
+            Fact::Answer { command, exit, stdout, stderr, took } => {
+                add!(digest: command, exit, stdout, stderr, took)
+            }
             Fact::Fault { fault } => digest.terminated_text(&fault_text(fault)),
             Fact::WithoutEffect(reason) => add!(digest: reason),
             Fact::Note { text } => add!(digest: text),
@@ -91,9 +91,13 @@ impl StateDigest for Fact {
             Fact::NodeCreated { node, host } => add!(digest: node, host),
             Fact::NodeStatus { node, from, to, message } => add!(digest: node, from, to, message),
             Fact::NodeAvailability { node, from, to } => add!(digest: node, from, to),
-            Fact::NodeRole { node, from, to } | Fact::NodeDesiredRole { node, from, to } => add!(digest: node, from, to),
+            Fact::NodeRole { node, from, to } | Fact::NodeDesiredRole { node, from, to } => {
+                add!(digest: node, from, to)
+            }
             Fact::NodeUpdated { node } | Fact::NodeRemoved { node } => add!(digest: node),
-            Fact::ServiceCreated { service } | Fact::ServiceUpdated { service } | Fact::ServiceRemoved { service } => {
+            Fact::ServiceCreated { service }
+            | Fact::ServiceUpdated { service }
+            | Fact::ServiceRemoved { service } => {
                 add!(digest: service)
             }
             Fact::ServiceUpdateStatus { service, from, to, message } => {
@@ -111,7 +115,9 @@ impl StateDigest for Fact {
             Fact::Container { task, host, event } => add!(digest: task, host, event),
             Fact::Traffic { traffic } => add!(digest: traffic),
             Fact::RequestsFailed(failed) => add!(digest: failed),
-            Fact::Backends { host, network, service, event, tasks } => add!(digest: host, network, service, event, tasks),
+            Fact::Backends { host, network, service, event, tasks } => {
+                add!(digest: host, network, service, event, tasks)
+            }
             Fact::Infrastructure(event) => add!(digest: event),
             Fact::Proxy(fact) => add!(digest: fact),
             Fact::OutOfMemory(kill) => add!(digest: kill),
@@ -130,7 +136,18 @@ fn number(id: Option<impl ObjectId>) -> u32 {
 
 impl StateDigest for RequestsFailed {
     fn digest(&self, digest: &mut Digest) {
-        let RequestsFailed { traffic, failure, via, count, first_sent, last_sent, entry, task, host, address } = *self;
+        let RequestsFailed {
+            traffic,
+            failure,
+            via,
+            count,
+            first_sent,
+            last_sent,
+            entry,
+            task,
+            host,
+            address,
+        } = *self;
         add!(digest: traffic, failure.name(), number(via), count, first_sent, last_sent);
         add!(digest: number(entry), number(task), number(host), address.map_or(0, Ipv4Addr::to_bits));
     }
@@ -182,7 +199,9 @@ impl StateDigest for InfrastructureEvent {
         match self {
             InfrastructureEvent::DiskNotFull { host } => add!(digest: "disk-not-full", host),
             InfrastructureEvent::NoSpace { task, host } => add!(digest: "no-space", task, host),
-            InfrastructureEvent::LogTorn { host, is_repairable } => add!(digest: "log-torn", host, is_repairable),
+            InfrastructureEvent::LogTorn { host, is_repairable } => {
+                add!(digest: "log-torn", host, is_repairable)
+            }
             InfrastructureEvent::LogRepaired { host } => add!(digest: "log-repaired", host),
             InfrastructureEvent::TokenExpired { task, host, issued, expired } => {
                 add!(digest: "token-expired", task, host, issued, expired)
@@ -196,9 +215,13 @@ impl StateDigest for ProxyFact {
     fn digest(&self, digest: &mut Digest) {
         match self {
             ProxyFact::Lists { proxy, service, tasks } => add!(digest: "lists", proxy, service, tasks),
-            ProxyFact::PollFails { proxy, problem, keeps_routes } => add!(digest: "poll-fails", proxy, problem, keeps_routes),
+            ProxyFact::PollFails { proxy, problem, keeps_routes } => {
+                add!(digest: "poll-fails", proxy, problem, keeps_routes)
+            }
             ProxyFact::PollSucceeds { proxy } => add!(digest: "poll-succeeds", proxy),
-            ProxyFact::Notices { proxy, service, problem, name } => add!(digest: "notices", proxy, service, problem, name),
+            ProxyFact::Notices { proxy, service, problem, name } => {
+                add!(digest: "notices", proxy, service, problem, name)
+            }
             ProxyFact::Loses(failure) => add!(digest: "loses", failure),
         }
     }
@@ -247,7 +270,8 @@ impl StateDigest for ProxyProblem {
 
 /// The hashed text of a fault. Texts that users have written are quoted as in Rust.
 fn fault_text(fault: &Fault) -> String {
-    let of_hosts = |name: &str, rest: &str| format!("{name} {{ hosts: {}{rest} }}", hosts_text(fault.hosts()));
+    let of_hosts =
+        |name: &str, rest: &str| format!("{name} {{ hosts: {}{rest} }}", hosts_text(fault.hosts()));
     let of_link = |name: &str, rest: &str| {
         let (from, to, one_way) = fault.link().expect("it is a fault of one link");
         format!("{name} {{ from: {}, to: {}, one_way: {one_way}{rest} }}", place_text(from), place_text(to))
@@ -256,10 +280,14 @@ fn fault_text(fault: &Fault) -> String {
     match fault {
         Fault::Crash { .. } => of_hosts("Crash", ""),
         Fault::LoseDisk { .. } => of_hosts("LoseDisk", ""),
-        Fault::Kill { containers_survive, .. } => of_hosts("Kill", &format!(", containers_survive: {containers_survive}")),
+        Fault::Kill { containers_survive, .. } => {
+            of_hosts("Kill", &format!(", containers_survive: {containers_survive}"))
+        }
         Fault::Stop { .. } => of_hosts("Stop", ""),
         Fault::Restart { .. } => of_hosts("Restart", ""),
-        Fault::Readdress { host, address } => format!("Readdress {{ host: HostId({}), address: {address} }}", host.0),
+        Fault::Readdress { host, address } => {
+            format!("Readdress {{ host: HostId({}), address: {address} }}", host.0)
+        }
         Fault::Freeze { .. } => of_hosts("Freeze", ""),
         Fault::Thaw { .. } => of_hosts("Thaw", ""),
         Fault::Cut { .. } => of_link("Cut", ""),
@@ -269,9 +297,13 @@ fn fault_text(fault: &Fault) -> String {
         Fault::Block { port, .. } => of_link("Block", &format!(", port: {}", port_text(*port))),
         Fault::GossipLoss { rate, .. } => of_link("GossipLoss", &format!(", rate: Ppm({})", rate.0)),
         Fault::KillTask { task } => format!("KillTask {{ task: {task:?} }}"),
-        Fault::ByHand { task, action } => format!("ByHand {{ task: {task:?}, action: {} }}", action_text(*action)),
+        Fault::ByHand { task, action } => {
+            format!("ByHand {{ task: {task:?}, action: {} }}", action_text(*action))
+        }
         Fault::Push { image } => format!("Push {{ image: {image:?} }}"),
-        Fault::Registry { name, state } => format!("Registry {{ name: {name:?}, state: {} }}", registry_text(*state)),
+        Fault::Registry { name, state } => {
+            format!("Registry {{ name: {name:?}, state: {} }}", registry_text(*state))
+        }
         Fault::SlowDisk { by, .. } => of_hosts("SlowDisk", &format!(", by: {}", duration_text(*by))),
         Fault::DiskFull { log, .. } => of_hosts("DiskFull", &format!(", log: {}", log_text(*log))),
         Fault::FreeDisk { .. } => of_hosts("FreeDisk", ""),
@@ -373,7 +405,9 @@ impl Announcement {
             Fault::DiskFull { .. } => ("disk-full", format!("fault: full disk on {}", hosts())),
             Fault::FreeDisk { .. } => ("free-disk", format!("repair: free space on {}", hosts())),
             Fault::BlockPackets(firewall) => ("block", format!("fault: block of {}", rule(firewall))),
-            Fault::UnblockPackets(firewall) => ("unblock", format!("repair: end of the block of {}", rule(firewall))),
+            Fault::UnblockPackets(firewall) => {
+                ("unblock", format!("repair: end of the block of {}", rule(firewall)))
+            }
             _ => return None,
         };
         Some(Announcement { note, kind })

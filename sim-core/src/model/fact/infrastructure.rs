@@ -26,4 +26,3 @@ pub enum InfrastructureEvent {
     /// The swarm that a host has created uses a port other than 4789 for packets between containers.
     DataPathPort { host: HostId, port: u64 },
 }
-

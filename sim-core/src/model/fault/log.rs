@@ -40,7 +40,13 @@ impl FaultLog {
     pub(crate) fn learn(&mut self, record: &FactRecord) {
         if let Fact::Fault { fault } = &record.fact {
             let ends = self.get(record.cause).map(|of| of.id);
-            self.add(AppliedFault { id: record.id, time: record.time, kind: Arc::clone(fault), ends, entry: None });
+            self.add(AppliedFault {
+                id: record.id,
+                time: record.time,
+                kind: Arc::clone(fault),
+                ends,
+                entry: None,
+            });
         }
     }
 

@@ -85,7 +85,8 @@ impl FaultPlan {
 
     /// Stores the plan in a set-up whose timeline has no generated entries yet.
     pub fn store_in(self, setup: &mut Setup) {
-        setup.generated = Some(Arc::new(Generated { plan: Arc::new(self), seed: None, entries: SortedMap::new() }));
+        setup.generated =
+            Some(Arc::new(Generated { plan: Arc::new(self), seed: None, entries: SortedMap::new() }));
     }
 
     /// The number of entries under `failures`.

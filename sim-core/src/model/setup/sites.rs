@@ -66,5 +66,4 @@ impl SiteList {
     pub fn of(setup: &Setup) -> Option<&Self> {
         setup.sites.as_ref()
     }
-
 }

@@ -1,11 +1,12 @@
 //! The events that come from outside during a run.
-use std::sync::Arc;
 use std::net::Ipv4Addr;
+use std::sync::Arc;
 
+use super::Setup;
 use crate::kernel::SimTime;
 use crate::model::command::DockerCommand;
-use crate::model::{CommandId, Fault, HostId, TrafficId};
 use crate::model::standalone::LocalCommand;
+use crate::model::{CommandId, Fault, HostId, TrafficId};
 
 /// An event from outside, and its time.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -89,7 +90,15 @@ impl ClientCommand {
     #[must_use]
     pub fn new(id: CommandId, line: &str, command: DockerCommand) -> Self {
         let (line, command) = (line.into(), Arc::new(command));
-        ClientCommand { id, line, command, moves_to: None, adopts_address: None, based_on: None, is_probe: false }
+        ClientCommand {
+            id,
+            line,
+            command,
+            moves_to: None,
+            adopts_address: None,
+            based_on: None,
+            is_probe: false,
+        }
     }
 
     /// False for what no user has typed: a probe, or the lab shell's report of the end of a program or of missing paths.
@@ -97,5 +106,15 @@ impl ClientCommand {
         let is_report = matches!(&*self.command, DockerCommand::Local(local)
             if matches!(**local, LocalCommand::Exit { .. } | LocalCommand::MissingPaths(_)));
         !self.is_probe && !is_report
+    }
+}
+
+impl Setup {
+    /// The commands of the timeline, in its order.
+    pub fn commands(&self) -> impl Iterator<Item = &ClientCommand> {
+        self.timeline.iter().flat_map(|entry| match &entry.stimulus {
+            Stimulus::Commands { commands, .. } => commands.as_slice(),
+            Stimulus::Fault(_) | Stimulus::Healing { .. } | Stimulus::Traffic(_) | Stimulus::Note(_) => &[],
+        })
     }
 }

@@ -5,12 +5,16 @@ use std::sync::Arc;
 
 use crate::client::ClientError;
 use crate::kernel::{SimDuration, Streams};
-use crate::model::{Setup, Availability, ClusterId, Fact, FactId, HostId, Node, NodeId, NodeRole, ZoneId};
 use crate::model::command::RemoteAddress;
-use crate::model::setup::{HostSetup, Setup};
+use crate::model::setup::HostSetup;
 use crate::model::token::join_token;
+use crate::model::{Availability, ClusterId, Fact, FactId, HostId, Node, NodeId, NodeRole, Setup, ZoneId};
 use crate::node::SwarmNode;
-use crate::protocol::{CaRequest, CallError, CallId, Component, DispatcherRequest, Effects, EngineRequest, Event, JoinResponse, LogId, Member, NetworkOrder, NodeAddresses, Request, Response, RpcMessage, SessionId, SessionMessage, StreamItem, SwarmRequest, Validity};
+use crate::protocol::{
+    CaRequest, CallError, CallId, Component, DispatcherRequest, Effects, EngineRequest, Event, JoinResponse,
+    LogId, Member, NetworkOrder, NodeAddresses, Request, Response, RpcMessage, SessionId, SessionMessage,
+    StreamItem, SwarmRequest, Validity,
+};
 use crate::raft::RaftId;
 use crate::text_test::{Command, check};
 use crate::worker::Agent;

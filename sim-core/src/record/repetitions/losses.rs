@@ -5,7 +5,9 @@ use super::loops::Replica;
 use super::{Loops, QuietSpans, Repetitions, place};
 use crate::kernel::{BitSet, SimTime, SortedMap};
 use crate::metrics::Origins;
-use crate::model::{FactRecord, Fact, FactId, Failure, HostId, ProxyFailure, RequestsFailed, TaskId, TrafficId};
+use crate::model::{
+    Fact, FactId, FactRecord, Failure, HostId, ProxyFailure, RequestsFailed, TaskId, TrafficId,
+};
 use crate::record::lookups::proxy_failure;
 
 /// What the facts that are merged have in common.

@@ -3,7 +3,7 @@ use std::ops::Range;
 
 use crate::kernel::{SimDuration, SimTime, SortedMap};
 use crate::metrics::ObjectIndex;
-use crate::model::{AppliedFault, Fact, FactRecord, FactId, Fault, NeedFact, Place};
+use crate::model::{AppliedFault, Fact, FactId, FactRecord, Fault, NeedFact, Place};
 
 /// All facts remain for this long before and after something new, and before the end.
 const MARGIN: SimDuration = SimDuration::from_secs(300);
@@ -12,11 +12,7 @@ const MARGIN: SimDuration = SimDuration::from_secs(300);
 pub(super) struct QuietSpans(Vec<Range<SimTime>>);
 
 impl QuietSpans {
-    pub(super) fn of(
-        facts: &[FactRecord],
-        objects: &ObjectIndex,
-        now: SimTime,
-    ) -> Self {
+    pub(super) fn of(facts: &[FactRecord], objects: &ObjectIndex, now: SimTime) -> Self {
         let mut changes_of_needs = changes_of_needs(facts, objects).into_iter().peekable();
         let (mut spans, mut latest, mut barriers) = (Vec::new(), SimTime::ZERO, Barriers::default());
         let mut end_span = |news: SimTime, barriers: &Barriers| {
@@ -55,14 +51,15 @@ impl QuietSpans {
 
 fn is_news(fact: &Fact) -> bool {
     matches!(
-            fact,
-            Fact::Fault { .. } | Fact::Note { .. } |
-            Fact::Command { .. }
-                | Fact::Traffic { .. }
-                | Fact::Leadership { .. }
-                | Fact::NodeStatus { .. }
-                | Fact::ServiceUpdateStatus { .. }
-        )
+        fact,
+        Fact::Fault { .. }
+            | Fact::Note { .. }
+            | Fact::Command { .. }
+            | Fact::Traffic { .. }
+            | Fact::Leadership { .. }
+            | Fact::NodeStatus { .. }
+            | Fact::ServiceUpdateStatus { .. }
+    )
 }
 
 /// When a service began or ceased to lack a need.

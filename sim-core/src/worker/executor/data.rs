@@ -24,7 +24,8 @@ impl Owner<'_> {
         if container.mounts.is_empty()
             && self
                 .site
-                .setup.data_or_variables_of(&container.image)
+                .setup
+                .data_or_variables_of(&container.image)
                 .is_none_or(|data| !data.applies_to(container))
         {
             return;

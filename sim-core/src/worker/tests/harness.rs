@@ -11,9 +11,14 @@ use std::sync::Arc;
 
 use self::words::fact_text;
 use crate::kernel::{Digest, SimDuration, SimTime, SortedMap, StateDigest, Streams};
-use crate::model::{Setup, Fact, FactId, HostId, Node, NodeDescription, NodeId, NodeRole, SessionEvent, Task, TaskId, TaskStatus};
-use crate::model::setup::{Images, Setup};
-use crate::protocol::{CallError, CallId, Component, Effects, Event, Generations, RpcMessage, SessionId, Timer};
+use crate::model::setup::Images;
+use crate::model::{
+    Fact, FactId, HostId, Node, NodeDescription, NodeId, NodeRole, SessionEvent, Setup, Task, TaskId,
+    TaskStatus,
+};
+use crate::protocol::{
+    CallError, CallId, Component, Effects, Event, Generations, RpcMessage, SessionId, Timer,
+};
 use crate::worker::{Agent, AgentAtStart, AgentConfig, AgentStreams};
 
 /// The host of the agent.

@@ -62,7 +62,7 @@ pub(super) fn run(
     for (reason, runs) in withheld {
         let share =
             if runs < count { format!(" That is so in {runs} of {count} runs.") } else { String::new() };
-        for line in reports::phrases::wrap(&(reason + &share), output::width()) {
+        for line in reports::phrases::wrap(&(reason + &share), output::width(), 0) {
             text.push(Tone::Bad, line);
             text.end_line();
         }

@@ -3,8 +3,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::time::Duration;
 
-use dumps::unread::{Part, Unread};
 use dumps::errors::readable_error;
+use dumps::unread::{Part, Unread};
 use serde_json::Value;
 
 use super::client::{Docker, TIMEOUT};

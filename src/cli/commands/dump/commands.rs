@@ -2,8 +2,8 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use indicatif::ProgressBar;
 use dumps::DumpFile;
+use indicatif::ProgressBar;
 use scenarios::limits::{self, Budget};
 use serde_json::Value;
 

@@ -2,7 +2,7 @@
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use plans::dump::KEY_VARIABLE;
+use from_stack::dump::KEY_VARIABLE;
 use scenarios::limits;
 
 use crate::failure::CliError;

@@ -5,12 +5,12 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use indicatif::ProgressBar;
-use dumps::errors::ErrorClass;
 use dumps::engine::LocalEngine;
-use dumps::unread::{Part, Unread, note_unread};
+use dumps::errors::ErrorClass;
 use dumps::history::histories;
+use dumps::unread::{Part, Unread, note_unread};
 use dumps::{Dump, DumpFile};
+use indicatif::ProgressBar;
 use scenarios::limits::{self, Budget};
 use serde_json::{Value, json};
 

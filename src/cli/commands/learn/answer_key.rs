@@ -1,7 +1,7 @@
 //! `learn --answers`: the answer key for a teacher.
+use missions::{Mission, letter};
 use reports::locale::Locale;
 use reports::{Text, say};
-use missions::{Mission, letter};
 
 use super::prose;
 use crate::failure::CliError;

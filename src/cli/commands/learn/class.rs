@@ -4,11 +4,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use levels::Level;
+use missions::{Check, CheckResult, Mission, RUNS, Report, course};
 use rayon::iter::Either;
 use rayon::prelude::*;
 use reports::locale::Locale;
 use reports::{Table, Text, Tone, say};
-use missions::{Check, CheckResult, Mission, RUNS, Report, course};
 use scenarios::{limits, text_of};
 use serde_json::{Value, json};
 use sim_core::kernel::SortIndirect;

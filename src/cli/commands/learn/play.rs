@@ -3,11 +3,11 @@ use std::collections::VecDeque;
 use std::io::IsTerminal;
 use std::path::Path;
 
+use missions::course::{self, Entry};
+use missions::{Failure, Mission, Opening, RUNS, Step, letter};
 use reports::locale::Locale;
 use reports::{Text, Tone, say, story_between_in};
 use scenarios::lab::{self, Lab};
-use missions::course::{self, Entry};
-use missions::{Failure, Mission, Opening, RUNS, Step, letter};
 use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::{Scenario, ScenarioOptions, limits, text_of};
 use sim_core::kernel::{SimDuration, SimTime};

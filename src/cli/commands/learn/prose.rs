@@ -1,5 +1,5 @@
 //! The texts of missions in a terminal.
-use reports::wording::text::wrapped;
+use reports::wording::text::wrap;
 use reports::{Text, Tone};
 
 use crate::output;
@@ -19,7 +19,7 @@ pub(super) fn paragraph(lead: &str, words: &str) -> Text {
     };
     let tied = words.split('`').enumerate().map(tie).collect::<Vec<_>>().join("`");
     let indent = lead.chars().count();
-    let lines = wrapped(&tied, output::width().min(COLUMNS).saturating_sub(indent), 0);
+    let lines = wrap(&tied, output::width().min(COLUMNS).saturating_sub(indent), 0);
     let lines = lines.join(&format!("\n{:indent$}", "")).replace(TIED, " ");
     let mut text = Text::new();
     text.plain(lead);
@@ -62,8 +62,7 @@ pub(super) fn quoted(output: &str, indent: usize) -> Text {
 pub(super) fn story(story: &Text) -> Text {
     const INDENT: usize = 13;
     let mut text = Text::new();
-    for line in story.to_string().lines().flat_map(|line| wrapped(line, output::width().min(COLUMNS), INDENT))
-    {
+    for line in story.to_string().lines().flat_map(|line| wrap(line, output::width().min(COLUMNS), INDENT)) {
         text.plain(format!("{line}\n"));
     }
     text

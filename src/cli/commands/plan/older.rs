@@ -4,7 +4,8 @@ use std::collections::btree_map::Entry;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use plans::{Inputs, PlanReport, relative};
+use from_stack::inputs::relative;
+use plans::{Inputs, PlanReport};
 use scenarios::limits::{self, Budget};
 use stacks::StackFile;
 

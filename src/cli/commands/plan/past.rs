@@ -2,7 +2,7 @@
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use plans::{History, relative};
+use from_stack::inputs::{History, relative};
 use sim_core::kernel::SortedMap;
 use stacks::FileError;
 

@@ -1,7 +1,7 @@
 //! The files of `--report`.
+use reports::analysis::answer::RunAnswer;
 use reports::formats::charts::{ErrorBudget, HARM_CHART, harm_chart};
 use reports::formats::document::report::{Part, Report, Section, Topic};
-use reports::analysis::answer::RunAnswer;
 use reports::formats::open_metrics::{needed_lookback, write_open_metrics_from};
 use reports::formats::report::report_for_page;
 use reports::locale::Locale;
@@ -84,8 +84,7 @@ pub(super) fn write_files(
 
     // The page may compress its data, where the writer cannot see a secret.
     secrets::allow(viewer::PAGE);
-    transaction
-        .write(folder.output(PAGE), &viewer::page_with_report(&document, &secrets::mask(data)))
+    transaction.write(folder.output(PAGE), &viewer::page_with_report(&document, &secrets::mask(data)))
 }
 
 /// What the objectives for the whole run allow each service.

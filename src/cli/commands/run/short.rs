@@ -1,8 +1,8 @@
 //! The short form of `run`, and the command with which it offers to ask about the same run.
 use reports::Text;
-use reports::wording::text::ReportStyle;
 use reports::analysis::answer::RunAnswer;
 use reports::formats::answer::{ShortForm, short_report};
+use reports::wording::text::ReportStyle;
 use reports::wording::time::time_as_written;
 use scenarios::edit::ties_name;
 

@@ -1,14 +1,14 @@
 //! `swarm-sim run --without`: how a run that lacks some entries of the timeline differs from the full one.
 use reports::wording::time::time_as_written;
 use reports::{Text, Tone, say};
-use scenarios::ties::outcome::Difference;
 use scenarios::entries::{EntryKind, WrittenEntry};
-use scenarios::runner::progress::WithoutRepetitions;
 use scenarios::load::parse_without;
+use scenarios::runner::progress::WithoutRepetitions;
 use scenarios::runner::{self, RunOptions};
+use scenarios::ties::outcome::Difference;
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::json;
-use sim_core::kernel::{SortIndirect, SimDuration};
+use sim_core::kernel::{SimDuration, SortIndirect};
 use sim_core::record::Keep;
 
 use crate::arguments::{EntryName, Format, RunArguments};

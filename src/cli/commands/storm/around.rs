@@ -6,9 +6,12 @@ use indicatif::ProgressBar;
 use rayon::iter::{IndexedParallelIterator, IntoParallelIterator, ParallelIterator};
 use reports::analysis::controllers::ControllerDefect;
 use scenarios::budget::Share;
-use storms::around::{Base, Bounds, CONTROLLER_RUNS, Case, CaseFork, Changes, CommandKind, CrashPoints, FaultKind, Forks, Outcome, Properties, RECOVERY_TICKS, Report, search, search_controllers, untested};
 use scenarios::{Scenario, ScenarioOptions, zones};
 use sim_core::kernel::SortIndirect;
+use storms::around::{
+    Base, Bounds, CONTROLLER_RUNS, Case, CaseFork, Changes, CommandKind, CrashPoints, FaultKind, Forks,
+    Outcome, Properties, RECOVERY_TICKS, Report, search, search_controllers, untested,
+};
 
 use super::super::{scenario_folder, simulate};
 use super::finding::Findings;

@@ -1,18 +1,18 @@
 //! What a case of `swarm-sim storm FILE` breaks, and why.
 use std::cmp::Reverse;
 
-use plans::words::shortened;
+use from_stack::words::shortened;
 use reports::locale::Locale;
 use reports::phrases::{joined, list};
 use reports::{counted, plural, why};
-use scenarios::runner::progress::run_for_unmet;
 use scenarios::reporting::finished_run;
+use scenarios::runner::progress::run_for_unmet;
 use scenarios::runner::{self, RunOptions, RunOutcome, StateHashes};
-use storms::around::{Base, Case, Need, Report};
 use scenarios::{ExpectationSubject, NodeCondition, Scenario, ServiceCondition};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect};
 use sim_core::model::Fact;
 use sim_core::record::Keep;
+use storms::around::{Base, Case, Need, Report};
 use trials::{Recovery, whole_seconds};
 
 use super::super::describe;
@@ -139,7 +139,9 @@ impl Finding {
 }
 
 fn is_about_data(scenario: &Scenario, expectation: usize) -> bool {
-    let ExpectationSubject::Service { conditions, .. } = &scenario.expectations[expectation].subject else { return false };
+    let ExpectationSubject::Service { conditions, .. } = &scenario.expectations[expectation].subject else {
+        return false;
+    };
     conditions.iter().any(|condition| matches!(condition, ServiceCondition::Data(_)))
 }
 
@@ -311,7 +313,9 @@ fn conclusions(scenario: &Scenario, subject: &ExpectationSubject, mut outcome: R
         ExpectationSubject::Task { task, .. } => format!("service/{}", task.service),
         // `why` judges the health of a node, and not how many tasks it has.
         ExpectationSubject::Node { conditions, .. }
-            if conditions.iter().all(|condition| matches!(condition, NodeCondition::Running(_) | NodeCondition::Alive(_))) =>
+            if conditions.iter().all(|condition| {
+                matches!(condition, NodeCondition::Running(_) | NodeCondition::Alive(_))
+            }) =>
         {
             return Vec::new();
         }

@@ -3,17 +3,20 @@ mod moments;
 
 use std::path::PathBuf;
 
+use reports::analysis::untested::{Untested, UntestedKind};
 use reports::document::{Block, Language};
 use reports::formats::controllers::{CONTROLLER_LINES_MAX, controllers_json, controllers_text};
-use reports::wording::sites::SITES_MAX;
 use reports::formats::untested::UNTESTED_MAX;
-use reports::analysis::untested::{Untested, UntestedKind};
 use reports::locale::Locale;
 use reports::phrases::list;
+use reports::wording::sites::SITES_MAX;
 use reports::{Tone, counted, on_one_line, plural};
-use storms::around::{Base, ControllerReport, Exercised, Found, Need, RECOVERY_TICKS, Report, Window, coverage, noun, overlooks_zones};
 use serde_json::{Value, json};
 use sim_core::kernel::SortedSet;
+use storms::around::{
+    Base, ControllerReport, Exercised, Found, Need, RECOVERY_TICKS, Report, Window, coverage, noun,
+    overlooks_zones,
+};
 use trials::whole_seconds;
 
 use super::super::capacity;

@@ -3,8 +3,8 @@ use reports::analysis::sites::availability::{SiteCost, SiteImpact, SiteMeter, Si
 use reports::phrases::list;
 use scenarios::Scenario;
 use scenarios::runner::RunOutcome;
-use storms::around::{Base, Case, JITTER, STEADY_TIME};
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
+use storms::around::{Base, Case, JITTER, STEADY_TIME};
 
 /// A site that is down for longer than without the added faults.
 pub(super) struct SiteOutage {

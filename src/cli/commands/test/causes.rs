@@ -1,13 +1,13 @@
 //! What `test` says about a run that has failed: each failed expectation with its cause, and the violated invariants.
-use reports::formats::controllers::{CONTROLLER_LINES_MAX, controllers_text};
 use reports::analysis::answer::RunAnswer;
 use reports::analysis::verdict_notes::VerdictNotes;
 use reports::formats::answer::failure_causes;
+use reports::formats::controllers::{CONTROLLER_LINES_MAX, controllers_text};
 use reports::locale::Locale;
 use reports::{ExpectationStatus, Text, Tone, expectation_lines};
 use scenarios::Scenario;
-use scenarios::runner::progress::WithoutRepetitions;
 use scenarios::reporting::{answer_input, describe, expectations, finished_run};
+use scenarios::runner::progress::WithoutRepetitions;
 use scenarios::runner::{self, RunOptions, RunOutcome};
 use sim_core::record::Keep;
 

@@ -43,8 +43,7 @@ pub(super) fn entries(setup: &Setup, recording: &TimelineRecording, lead: SimDur
         for number in 1..=probes.until_ms / every_ms {
             let id = FIRST_PROBE + 2 * number as u32 + u32::from(!is_write);
             let command = if is_write { write(id) } else { read() };
-            let client =
-                ClientCommand::new(CommandId(id), "probe", command);
+            let client = ClientCommand::new(CommandId(id), "probe", command);
             entries.push(TimelineEntry {
                 at: SimTime::ZERO + lead + SimDuration::from_millis(number * every_ms),
                 stimulus: Stimulus::Commands { host, commands: vec![client] },

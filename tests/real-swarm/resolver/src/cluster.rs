@@ -13,23 +13,27 @@ pub(crate) fn json(setup: &Setup, refusals: &mut Refusals) -> Value {
         hosts,
         links,
         settings,
-        // The other modules read these.
-        zones: _,
-        images: _,
-        timeline: _,
-        until: _,
-        // No requests are sent, and expectations about them are not checked.
-        traffic: _,
-        expects_traffic: _,
-        // Files cannot set these.
-        without_gossip: _,
-        sabotage: _,
+        shared_folders,
+        shell,
+        evaluates_checks,
+        initial_state,
+        networking,
+        // The rest describes images and requests, which other modules read, or only how the simulator runs.
+        ..
     } = setup;
     refusals.add_if(!links.is_empty(), "the rig has no links with a latency of their own");
     refuse_initial_objects(initial, refusals);
     refuse_settings(settings, refusals);
-    refuse_extensions(setup, refusals);
-    let networking = &setup.networking;
+    refusals.add_if(!shared_folders.is_empty(), "the rig has no file server");
+    let adopts_address = setup.commands().any(|command| command.adopts_address.is_some());
+    refusals.add_if(adopts_address, "a host of the rig keeps its address");
+    refusals.add_if(shell.is_some(), "the player does not play scripts");
+    refusals.add_if(*evaluates_checks, "the player's images do not run the commands of health checks");
+    refusals.add_if(
+        *initial_state != InitialState::default(),
+        "a real swarm starts with all nodes Ready and the standard ingress network",
+    );
+
     json!({
         "start": match start {
             Start::Settled => "settled",
@@ -126,19 +130,5 @@ fn refuse_settings(settings: &Settings, refusals: &mut Refusals) {
     refusals.add_if(
         cluster.raft.log_entries_for_slow_followers != usual.cluster.raft.log_entries_for_slow_followers,
         "docker has no flag for `slow_follower_entries`",
-    );
-}
-
-fn refuse_extensions(extensions: &Extensions, refusals: &mut Refusals) {
-    // The other extensions describe commands, images and requests, or only how the simulator runs.
-    let Extensions { shared_folders, adopted_addresses, shell, evaluates_checks, initial_state, .. } =
-        extensions;
-    refusals.add_if(!shared_folders.is_empty(), "the rig has no file server");
-    refusals.add_if(!adopted_addresses.is_empty(), "a host of the rig keeps its address");
-    refusals.add_if(shell.is_some(), "the player does not play scripts");
-    refusals.add_if(*evaluates_checks, "the player's images do not run the commands of health checks");
-    refusals.add_if(
-        *initial_state != InitialState::default(),
-        "a real swarm starts with all nodes Ready and the standard ingress network",
     );
 }

@@ -4,10 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use scenarios::entries::{EntryKind, WrittenEntry};
 use scenarios::{Scenario, edit};
 use serde_json::{Value, json};
-use sim_core::model::standalone::LocalCommand;
-use sim_core::model::command::{ClientWait, NetworkCommand, NodeCommand, ServiceCommand, SpecChange, StackCommand, SwarmCommand, VolumeCommand, FileCommand};
+use sim_core::model::command::{
+    ClientWait, FileCommand, NetworkCommand, NodeCommand, ServiceCommand, SpecChange, StackCommand,
+    SwarmCommand, VolumeCommand,
+};
 use sim_core::model::setup::{ClientCommand, Stimulus};
 use sim_core::model::spec::{Mount, MountKind};
+use sim_core::model::standalone::LocalCommand;
 use sim_core::model::{CommandId, ContainerSpec, DockerCommand, HostId, Labels, Setup, TaskSpec};
 
 use crate::images::exit_json;
@@ -101,7 +104,7 @@ impl Collector<'_> {
         input: Option<&String>,
     ) -> Value {
         self.is_in_stack = matches!(*command.command, DockerCommand::Stack(_));
-        let effect = self.add_command(&command.command);
+        let effect = self.effect_of(&command.command);
         json!({
             "id": command.id.0,
             "host": host.map(|host| &self.setup.hosts[host].name),
@@ -112,7 +115,7 @@ impl Collector<'_> {
         })
     }
 
-    fn add_command(&mut self, command: &DockerCommand) -> Effect {
+    fn effect_of(&mut self, command: &DockerCommand) -> Effect {
         match command {
             DockerCommand::Service(command) => self.add_service_command(command),
             DockerCommand::Stack(StackCommand::Deploy(deploy)) => {
@@ -133,7 +136,8 @@ impl Collector<'_> {
                 self.add_local(local);
                 Effect::Changes
             }
-            DockerCommand::Node(NodeCommand::Replace { .. }) | DockerCommand::File(FileCommand::Replace(_)) => {
+            DockerCommand::Node(NodeCommand::Replace { .. })
+            | DockerCommand::File(FileCommand::Replace(_)) => {
                 self.refusals.add("the player does not play requests to the API");
                 Effect::Changes
             }
@@ -176,7 +180,6 @@ impl Collector<'_> {
             | ServiceCommand::Logs { .. } => Effect::Reads,
         }
     }
-
 
     fn add_local(&mut self, command: &LocalCommand) {
         match command {

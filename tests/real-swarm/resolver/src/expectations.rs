@@ -1,5 +1,8 @@
 //! The expectations, each as a time, a subject and conditions on named values.
-use scenarios::{Bounds, ClusterCondition, CommandOutcome, DataCondition, Expectation, ExpectationSubject, ManagerCondition, NodeCondition, Replica, ServiceCondition, TaskCondition, When};
+use scenarios::{
+    Bounds, ClusterCondition, CommandOutcome, DataCondition, Expectation, ExpectationSubject,
+    ManagerCondition, NodeCondition, Replica, ServiceCondition, TaskCondition, When,
+};
 use serde_json::{Value, json};
 use sim_core::model::{HostId, Setup};
 
@@ -118,7 +121,6 @@ fn of_command(outcome: &CommandOutcome) -> Vec<Value> {
         CommandOutcome::Waits => vec![is("outcome", "waits")],
     }
 }
-
 
 fn within(key: &str, Bounds { min, max }: Bounds) -> Value {
     json!({ "key": key, "min": min, "max": (max < u64::MAX).then_some(max) })

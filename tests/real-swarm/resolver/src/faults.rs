@@ -1,10 +1,12 @@
 //! The faults and repairs of the timeline, with hosts in place of zones.
-use scenarios::fault_plan::leader::LEADER;
 use scenarios::fault_plan::Outage;
+use scenarios::fault_plan::leader::LEADER;
 use serde_json::{Value, json};
-use sim_core::model::{Fault, ContainerAction, Firewall, HostId, LogOnFullDisk, Packets, Place, RegistryState, Setup};
 use sim_core::kernel::SimTime;
 use sim_core::model::setup::{Stimulus, SwarmPart};
+use sim_core::model::{
+    ContainerAction, Fault, Firewall, HostId, LogOnFullDisk, Packets, Place, RegistryState, Setup,
+};
 
 use crate::{Refusals, instant, seconds};
 
@@ -88,9 +90,7 @@ fn fault_json(setup: &Setup, fault: &Fault) -> Result<Value, &'static str> {
             drop(links, &[format!("tcp/{}", port.number()), format!("udp/{}", port.number())], 1.0)
         }
         Fault::GossipLoss { rate, .. } => drop(links, &["udp/7946".to_owned()], f64::from(rate.0) / 1e6),
-        Fault::BlockPackets(firewall) => {
-            drop(firewall_pairs(setup, firewall), &[packets(firewall)?], 1.0)
-        }
+        Fault::BlockPackets(firewall) => drop(firewall_pairs(setup, firewall), &[packets(firewall)?], 1.0),
         Fault::Heal { .. } => json!({ "kind": "heal", "links": links, "packets": [] }),
         Fault::UnblockPackets(firewall) => {
             json!({ "kind": "heal", "links": firewall_pairs(setup, firewall), "packets": [packets(firewall)?] })

@@ -3,7 +3,9 @@ use std::collections::BTreeSet;
 
 use serde_json::{Map, Value, json};
 use sim_core::model::setup::by_image::find_by_image;
-use sim_core::model::setup::{DataBehaviour, Exit, HealthBehaviour, ImageProfile, MemoryUse, Need, SecondWriter, image_name};
+use sim_core::model::setup::{
+    DataBehaviour, Exit, HealthBehaviour, ImageProfile, MemoryUse, Need, SecondWriter, image_name,
+};
 use sim_core::model::spec::HealthConfig;
 use sim_core::model::{ContainerSpec, Setup, TransportProtocol};
 

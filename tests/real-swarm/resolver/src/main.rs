@@ -69,7 +69,7 @@ fn script(text: &str, mut scenario: Scenario) -> Value {
     let mut refusals = Refusals::default();
     let of_leader = take_faults_of_leader(&mut scenario.setup, scenario.seed);
     let setup = &scenario.setup;
-    refusals.add_if(!DeclaredController::all(setup).is_empty(), "controllers");
+    refusals.add_if(!scenario.controllers.is_empty(), "controllers");
     let commands = Commands::of(text, &scenario, &mut refusals);
     let expectations = scenario.expectations.iter().map(|expectation| expectations::json(expectation, setup));
     json!({

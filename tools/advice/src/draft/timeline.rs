@@ -49,8 +49,7 @@ impl Draft {
                 next_id = commands.iter().map(|known| known.id.0 + 1).fold(next_id, Ord::max);
             }
         }
-        let command =
-            ClientCommand::new(CommandId(next_id), &line, command);
+        let command = ClientCommand::new(CommandId(next_id), &line, command);
         let stimulus = Stimulus::Commands { host: None, commands: vec![command] };
         timeline.insert(position, TimelineEntry { at, stimulus });
         Some(Change::Command { line, at })

@@ -2,9 +2,9 @@
 use reports::analysis::fix::{Edit, FirewallPort, FixAction, Trend};
 use scenarios::edit::yaml::inline;
 use scenarios::yaml::to_json;
-use sim_core::model::{Fault, Packets, Setup, SwarmPort};
 use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::model::setup::Stimulus;
+use sim_core::model::{Fault, Packets, Setup, SwarmPort};
 
 use super::{Comparison, Steps, duration, item, key_of, removal};
 

@@ -3,7 +3,10 @@ use reports::analysis::fix::{Amount, FixAction, Quantity, ServiceFix, Trend};
 use reports::wording::time::time_as_written;
 use scenarios::edit::yaml::scalar;
 use sim_core::kernel::{SimTime, SortedMap};
-use sim_core::model::command::{ClientWait, NetworkCommand, NodeCommand, NodeReference, ServiceCommand, ServiceCreate, SpecChange, StackCommand, StackDeploy, SwarmCommand};
+use sim_core::model::command::{
+    ClientWait, NetworkCommand, NodeCommand, NodeReference, ServiceCommand, ServiceCreate, SpecChange,
+    StackCommand, StackDeploy, SwarmCommand,
+};
 use sim_core::model::setup::{ClientCommand, Stimulus};
 use sim_core::model::{Availability, DockerCommand, NetworkSpec, ServiceSpec, Setup};
 

@@ -2,8 +2,8 @@
 use reports::analysis::fix::Edit;
 use reports::analysis::places::Place;
 use scenarios::edit::yaml::scalar;
-use scenarios::source_file::SourceValue;
 use scenarios::shell::quote;
+use scenarios::source_file::SourceValue;
 use sim_core::model::{PortConfig, PublishMode, TransportProtocol};
 
 use super::{flags, item, keys, removal, without_key};

@@ -1,8 +1,8 @@
 //! What a trial has changed in one definition or update of a service.
 use reports::analysis::fix::{Quantity, ServiceFix};
-use sim_core::proxy::traefik::keys::{PORT, Spelling};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::{PortConfig, PublishMode, ServiceSpec};
+use sim_core::proxy::traefik::keys::{PORT, Spelling};
 
 use super::definition::Definition;
 use super::{Steps, settings};

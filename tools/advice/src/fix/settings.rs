@@ -1,6 +1,6 @@
 //! The settings of a service that have a single value, as they take effect: one that is not written has its default.
-use reports::analysis::fix::{Amount, Quantity, ServiceFix, Trend};
 use reports::analysis::anomalies::kills::DEFAULT_GRACE_PERIOD;
+use reports::analysis::fix::{Amount, Quantity, ServiceFix, Trend};
 use sim_core::kernel::SimDuration;
 use sim_core::model::spec::{DEFAULT_MONITOR, DEFAULT_RESTART_DELAY};
 use sim_core::model::{RestartCondition, ServiceMode, ServiceSpec};

@@ -8,7 +8,7 @@ use crate::change::Change;
 use crate::draft::timeline::{MARGIN, When};
 use crate::draft::{Draft, commands_mut, whole_seconds};
 use crate::evidence::NodeLabel;
-use crate::safety::keeps_data;
+use scenarios::profile::keeps_data;
 
 /// A longer heartbeat period would leave the tasks of a dead node unreplaced for over three minutes.
 const HEARTBEAT_MAX_SECONDS: u64 = 60;

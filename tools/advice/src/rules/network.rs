@@ -2,12 +2,14 @@
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
-use sim_core::model::{Fault, Failure, HostId, NetworkSpec, Packets, Subnet, SubnetSpec, SwarmPort, TransportProtocol};
-use sim_core::model::setup::by_image::has_image_key;
 use sim_core::kernel::{Ppm, SimDuration};
 use sim_core::model::command::{DockerCommand, NetworkCommand, NetworkReference, StackCommand};
+use sim_core::model::setup::by_image::has_image_key;
 use sim_core::model::setup::{EntryCheck, Origin, Stimulus, SwarmPart, Traffic};
 use sim_core::model::spec::{PortConfig, PublishMode};
+use sim_core::model::{
+    Failure, Fault, HostId, NetworkSpec, Packets, Subnet, SubnetSpec, SwarmPort, TransportProtocol,
+};
 
 use super::{DataRisk, Rule};
 use crate::change::{Change, ServiceOption};
@@ -69,8 +71,7 @@ pub(crate) const OPEN_ESP: Rule = Rule {
 fn let_through(draft: &mut Draft, is_wanted: fn(Packets) -> bool) -> Option<Change> {
     let mut change = None;
     for index in 0..draft.setup.timeline.len() {
-        if let Some(Fault::BlockPackets(rule)) =
-            draft.setup.timeline[index].stimulus.fault().cloned()
+        if let Some(Fault::BlockPackets(rule)) = draft.setup.timeline[index].stimulus.fault().cloned()
             && is_wanted(rule.packets)
         {
             change = Some(Change::LetThrough(rule.packets));

@@ -8,7 +8,7 @@ use super::{DataRisk, NO_TASK, Rule};
 use crate::change::{Change, ServiceOption};
 use crate::draft::Draft;
 use crate::draft::timeline::{MARGIN, When};
-use crate::safety::keeps_data;
+use scenarios::profile::keeps_data;
 
 const MIB: u64 = 1 << 20;
 

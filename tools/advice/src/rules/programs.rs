@@ -1,10 +1,10 @@
 //! Advice on how the program of a service starts and stops.
 use reports::analysis::anomalies::kills::DEFAULT_GRACE_PERIOD;
-use sim_core::model::program::check::CheckVerdict;
 use sim_core::kernel::SimDuration;
-use sim_core::model::{Failure, ServiceSpec};
 use sim_core::model::command::SpecChange;
+use sim_core::model::program::check::CheckVerdict;
 use sim_core::model::setup::OnStop;
+use sim_core::model::{Failure, ServiceSpec};
 
 use super::{DataRisk, Rule, Symptom};
 use crate::change::{Change, ServiceOption, Setting, SettingValue};

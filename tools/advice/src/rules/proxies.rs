@@ -1,12 +1,12 @@
 //! Advice for a service behind a proxy, which sends requests to a task until its next poll.
+use sim_core::kernel::SimDuration;
+use sim_core::model::command::{SpecChange, UpdateConfigChange};
 use sim_core::model::setup::by_image::image_key;
+use sim_core::model::setup::{OnStop, ProxyKind, ProxySetup};
+use sim_core::model::{EndpointMode, Failure, Labels, TransportProtocol, UpdateOrder};
 use sim_core::proxy::traefik::keys::{PORT, Section, Spelling};
 use sim_core::proxy::traefik::labels::TraefikLabels;
 use sim_core::proxy::traefik::version::Version;
-use sim_core::kernel::SimDuration;
-use sim_core::model::command::{SpecChange, UpdateConfigChange};
-use sim_core::model::setup::{OnStop, ProxyKind, ProxySetup};
-use sim_core::model::{EndpointMode, Failure, Labels, TransportProtocol, UpdateOrder};
 use sim_core::proxy::{Reviewer, poll_interval};
 
 use super::{DataRisk, Rule, Symptom};

@@ -1,15 +1,15 @@
 //! What has become of an obstacle in a trial, as the record of that trial has it.
 use std::ops::Range;
 
-use reports::analysis::repairs::RepairEffect;
 use reports::analysis::profile::Role;
+use reports::analysis::repairs::RepairEffect;
 use reports::analysis::roles::Roles;
 use reports::analysis::setbacks::{Setback, SetbackKind};
 use sim_core::Recording;
-use sim_core::metrics::obstacles::{Breakdown, Trigger, UpdateOutcome};
-use sim_core::model::obstacle::ObstacleKind;
 use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::metrics::obstacles::{Breakdown, Trigger, UpdateOutcome};
 use sim_core::model::ServiceId;
+use sim_core::model::obstacle::ObstacleKind;
 
 use super::Target;
 use crate::repairs::Problem;

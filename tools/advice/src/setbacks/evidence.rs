@@ -3,12 +3,14 @@
 use reports::analysis::constraint_sets::{ConstraintSets, Mismatch};
 use reports::analysis::setbacks::SetbackKind;
 use scenarios::runner::RunOutcome;
-use sim_core::model::obstacle::{Obstacle, ObstacleKind};
-use sim_core::metrics::obstacles::{Trigger, UpdateReaction};
-use sim_core::metrics::conditions::Conditions;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
+use sim_core::metrics::conditions::Conditions;
+use sim_core::metrics::obstacles::{Trigger, UpdateReaction};
 use sim_core::model::constraint::{Operator, label_name};
-use sim_core::model::{Availability, HostId, NodeId, NodeRole, NodeState, Resources, ServiceMode, ServiceSpec, Setup, TaskState};
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
+use sim_core::model::{
+    Availability, HostId, NodeId, NodeRole, NodeState, Resources, ServiceMode, ServiceSpec, Setup, TaskState,
+};
 use sim_core::{Recording, Store};
 
 use super::Target;

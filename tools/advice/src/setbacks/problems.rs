@@ -3,25 +3,27 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 use reports::analysis::anomalies::Anomaly;
+use reports::analysis::data::fates_of_data;
 use reports::analysis::profile::Role;
 use reports::analysis::roles::Roles;
 use reports::analysis::setbacks::{Setback, SetbackKind, has_exited_cleanly, lacks_nodes, token_expiry};
-use reports::analysis::data::fates_of_data;
 use scenarios::runner::RunOutcome;
-use sim_core::metrics::impact::ServiceImpact;
-use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter};
-use sim_core::metrics::obstacles::{ObstacleTime, Recovery, Trigger, UpdateOutcome, UpdateReaction, UpdateRecord};
 use sim_core::invariants::Exception;
-use sim_core::kernel::{SortIndirect, SimDuration, SortedMap};
+use sim_core::kernel::{SimDuration, SortIndirect, SortedMap};
+use sim_core::metrics::impact::ServiceImpact;
+use sim_core::metrics::obstacles::{
+    ObstacleTime, Recovery, Trigger, UpdateOutcome, UpdateReaction, UpdateRecord,
+};
 use sim_core::model::explanation::PlacementOutcome;
 use sim_core::model::fact::NeedReaction;
+use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter};
 use sim_core::model::{Absence, DataEvent, DataState, NodeRole, ObjectId, ServiceMode, Storage, UpdateOrder};
 use sim_core::{Recording, View};
 
 use super::{Target, anomalies};
-use crate::data_notes::{data_notes, is_harm};
 use crate::repairs::{AnomalyProblem, HostProblem, Problem};
-use crate::safety::keeps_data;
+use reports::analysis::data_notes::{data_notes, is_harm};
+use scenarios::profile::keeps_data;
 
 /// The most setbacks of a run that get repairs.
 const TARGETS_MAX: usize = 24;

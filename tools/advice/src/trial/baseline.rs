@@ -3,27 +3,28 @@ use std::mem::{Discriminant, discriminant};
 use std::ops::Range;
 use std::sync::OnceLock;
 
-use reports::analysis::losses::depends_on_polls;
 use reports::analysis::blame::series_for_further_runs;
+use reports::analysis::losses::depends_on_polls;
 use reports::{LossCounts, Run, ScenarioInfo};
 use scenarios::Scenario;
 use scenarios::budget::work;
 use scenarios::profile::Profiles;
 use scenarios::runner::RunOutcome;
 use sim_core::Recording;
+use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::metrics::counterfactual::Counterfactual;
 use sim_core::metrics::impact::{LatencyRise, RequestOutcomes, ServiceImpact};
 use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::model::obstacle::ObstacleKind;
-use sim_core::metrics::counterfactual::Counterfactual;
-use sim_core::model::{Fact, DataEvent, NodeId, ObjectId, OomScope, ServiceSpec, Setup, TaskSpec, TrafficId, UpdateState};
-use sim_core::kernel::sorted::set::SetOperations;
-use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::model::{
+    DataEvent, Fact, NodeId, ObjectId, OomScope, ServiceSpec, Setup, TaskSpec, TrafficId, UpdateState,
+};
 use sim_core::record::Existence;
 use sim_core::traffic::Tally;
 
 use super::POLL_SHIFTS;
-use crate::data_notes::{data_notes, is_harm};
 use crate::draft::Placement;
+use reports::analysis::data_notes::{data_notes, is_harm};
 
 /// How much more unavailable time a trial may have by chance, beside a tenth of that of the first run.
 const UNAVAILABLE_TOLERANCE: SimDuration = SimDuration::from_secs(5);

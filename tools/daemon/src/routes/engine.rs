@@ -1,12 +1,12 @@
 //! The running engine of a host as clients see it: the simulated one together with the stubs.
 use scenarios::Cluster;
 use serde_json::Value;
-use sim_core::cluster::engine_local::HostView;
-use sim_core::model::json::Json;
 use sim_core::cluster::engine_api::engine_document;
-use sim_core::model::calendar::timestamp;
+use sim_core::cluster::engine_local::HostView;
 use sim_core::kernel::SimTime;
 use sim_core::model::HostId;
+use sim_core::model::calendar::timestamp;
+use sim_core::model::json::Json;
 use sim_core::{EngineQuery, EngineView, NetworkSummary, View};
 
 use super::Backend;

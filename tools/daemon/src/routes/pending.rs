@@ -1,9 +1,9 @@
 //! Sends the command that a write request stands for, and turns its result into the response.
 use scenarios::cluster::SimDuration;
 use serde_json::json;
+use sim_core::model::details::CommandDetails;
 use sim_core::model::setup::HostImage;
 use sim_core::model::standalone::Phase;
-use sim_core::model::details::CommandDetails;
 use sim_core::model::{HostId, TaskId};
 
 use super::{Backend, Call, Engine, ReadCache, Reply, images, is_read, read, volumes};

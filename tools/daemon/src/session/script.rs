@@ -6,7 +6,7 @@ use scenarios::cluster::{Cluster, SimTime};
 use scenarios::lab::{self, Performed};
 use scenarios::{Scenario, ScenarioErrors, edit};
 use serde_json::json;
-use sim_core::model::{HostId, Setup, DockerCommand};
+use sim_core::model::{DockerCommand, HostId, Setup};
 use sim_core::record::Keep;
 
 use super::NANOSECOND;

@@ -13,9 +13,9 @@ use crate::doctor::{Diagnosis, Repair, Topic};
 use crate::findings::causes::{UNHEALTHY, of_unseen_kill};
 use crate::findings::{Level, ReportedFinding, risks};
 use crate::fixes::untried_repair;
-use crate::specs::existing;
-use crate::trial::exits::unseen_kill;
-use crate::words::{Names, grouped, plain};
+use from_stack::specs::existing;
+use from_stack::trial::exits::unseen_kill;
+use from_stack::words::{Names, grouped, plain};
 
 const REFUSED: &str = "refused";
 

@@ -11,7 +11,7 @@ use super::harm::{Case, Harm, Length, Proof};
 use super::model::{Model, Service};
 use super::trial::Outcome;
 use crate::findings::risks;
-use crate::trial::{Cause as RequestCause, FailureBatch, causes_by_frequency};
+use from_stack::trial::{Cause as RequestCause, FailureBatch, causes_by_frequency};
 
 /// Why a service suffers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -10,9 +10,9 @@ use sim_core::record::Keep;
 use trials::start_cluster;
 
 use crate::findings::causes;
-use crate::specs::{end_of_loop, restart_delay};
-use crate::trial::exits::{Fate, WAIT_MAX, fates, is_slow_loop, lifetime, memory_kill, time_to_fill_host};
-use crate::trial::rejected_nodes;
+use from_stack::specs::{end_of_loop, restart_delay};
+use from_stack::trial::exits::{Fate, WAIT_MAX, fates, is_slow_loop, lifetime, memory_kill, time_to_fill_host};
+use from_stack::trial::rejected_nodes;
 
 /// How long services with tasks that end are watched, besides the rounds of a loop.
 const EXTRA_OBSERVATION_TIME: SimDuration = SimDuration::from_secs(60);

@@ -8,7 +8,7 @@ use trials::Action;
 
 use super::model::{Host, Model, Service};
 use super::trial::RATE;
-use crate::words::grouped;
+use from_stack::words::grouped;
 
 /// For about so long, users send requests in all trials of one host together.
 const SECONDS_PER_HOST: u64 = 300;

@@ -17,9 +17,9 @@ use super::room::Shortage;
 use super::rows::{Family, Row};
 use super::trial::{self, Outcome};
 use crate::fixes::Fixer;
-use crate::specs::has_effective_check;
-use crate::trial::in_parallel;
-use crate::words::grouped;
+use from_stack::specs::has_effective_check;
+use from_stack::trial::in_parallel;
+use from_stack::words::grouped;
 
 /// A remedy that has helped.
 #[derive(Clone, Default)]

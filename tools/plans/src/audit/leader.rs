@@ -10,7 +10,7 @@ use super::model::{Model, Site};
 use super::placement::Placement;
 use super::rows::{Family, Row};
 use super::{Trials, trial};
-use crate::trial::in_parallel;
+use from_stack::trial::in_parallel;
 
 /// The most placements that are tried. One is enough unless reservations or host ports keep services apart.
 const PLACEMENTS_MAX: usize = 8;

@@ -9,16 +9,16 @@ use std::sync::Arc;
 
 use scenarios::Cluster;
 use scenarios::cluster::Harness;
-use dumps::{DumpedService, DumpedTask};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::{HostId, Service, ServiceMode, Setup, TaskState};
 use sim_core::policy::{NodeView, PlacementPolicy, Rank, TaskView};
 use sim_core::record::Keep;
+use docker_api::Task;
 
-use crate::inputs::assumed::dump::running_task;
-use crate::specs::check_never_passes;
-use crate::trial::{DeployingNodeTrial, Refusal, deploy_all};
+use from_stack::inputs::assumed::dump::running_task;
+use from_stack::specs::check_never_passes;
+use from_stack::trial::{DeployingNodeTrial, Refusal, deploy_all};
 
 /// Deploys the stacks of an audit again and again, with different services on the leader.
 #[derive(Clone)]
@@ -120,9 +120,9 @@ impl Placement {
     }
 
     /// The tasks of these services as a dump lists them.
-    pub(super) fn tasks(&self, services: &[DumpedService]) -> Vec<DumpedTask> {
+    pub(super) fn tasks(&self, services: &[docker_api::Service]) -> Vec<Task> {
         let mut tasks = Vec::new();
-        for DumpedService { spec, .. } in services {
+        for docker_api::Service { spec, .. } in services {
             for (host, slot) in self.hosts(&spec.name).iter().zip(1..) {
                 tasks.push(running_task(spec, host.clone(), slot));
             }

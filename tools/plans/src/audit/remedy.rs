@@ -16,8 +16,8 @@ use super::harm::{Case, Cause};
 use super::model::{Model, Service};
 use super::repair_settings::RepairSetting;
 use crate::fixes::{Circumstances, Fixer, KnownCheck};
-use crate::specs::{asks_for_role, has_effective_check};
-use crate::trial::Cause as RequestCause;
+use from_stack::specs::{asks_for_role, has_effective_check};
+use from_stack::trial::Cause as RequestCause;
 
 /// The flags that keep an old and a new task from running at once.
 const STOP_FIRST: &str = "--update-order stop-first --rollback-order stop-first";

@@ -12,8 +12,8 @@ use super::harm::{self, Case, Harm, Length};
 use super::model::Model;
 use super::remedy::Change;
 use super::trial::{self, Outcome};
-use crate::specs::starts_first;
-use crate::trial::in_parallel;
+use from_stack::specs::starts_first;
+use from_stack::trial::in_parallel;
 
 /// The lack of room on nodes that a fix causes. None of it happens without the fix.
 #[derive(Clone, Default)]
@@ -138,7 +138,7 @@ fn has_ample_room(model: &Model, fixed: &Cluster, fix: &Fix) -> bool {
         nano_cpus += 2 * i128::from(reserved.nano_cpus);
         memory_bytes += 2 * i128::from(reserved.memory_bytes);
     }
-    fixed.node_details().iter().all(|node| {
+    fixed.nodes().iter().all(|node| {
         nano_cpus <= node.capacity.nano_cpus.into() && memory_bytes <= node.capacity.memory_bytes.into()
     })
 }

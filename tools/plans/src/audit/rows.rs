@@ -17,7 +17,7 @@ use super::{Inherent, Trials};
 use crate::findings::Level;
 use crate::findings::inherent::Outage;
 use crate::fixes::Fixer;
-use crate::trial::in_parallel;
+use from_stack::trial::in_parallel;
 
 /// The most seconds of downtime for which a release that is rolled back is only a note.
 const QUICK_ROLLBACK: u64 = 30;

@@ -18,7 +18,7 @@ use super::harm::{self, Case, Harm};
 use super::model::Model;
 use super::rows::{self, Family, Row, family};
 use super::trial::{self, Outcome};
-use crate::trial::in_parallel;
+use from_stack::trial::in_parallel;
 
 /// The number of seeds of a repeated event, including that of its first trial.
 const SEEDS: u64 = 3;

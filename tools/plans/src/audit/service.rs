@@ -8,7 +8,7 @@ use scenarios::profile::{Data, Profile};
 use sim_core::kernel::SimDuration;
 use sim_core::model::{FailureAction, PublishMode, RestartCondition, ServiceId, ServiceMode, ServiceSpec};
 
-use crate::specs::{restart_policy, starts_first};
+use from_stack::specs::{restart_policy, starts_first};
 
 /// Failures that are closer together than this are a crash loop. A longer `window` also adds up separate incidents.
 const WINDOW_OF_INCIDENTS: SimDuration = SimDuration::from_secs(86_400);
@@ -97,7 +97,7 @@ impl Service {
 
     /// True if a constraint names its node.
     pub(super) fn is_pinned(&self) -> bool {
-        self.spec.task.constraints().iter().any(crate::specs::names_node)
+        self.spec.task.constraints().iter().any(from_stack::specs::names_node)
     }
 
     pub(super) fn has_constraint(&self, key: &str) -> bool {

@@ -6,7 +6,7 @@ use sim_core::model::ServiceMode;
 use super::model::{Model, Service};
 use super::{Audit, AuditOptions, AuditTarget, Risk, Trials, events, model_of, rows};
 use crate::findings::risks;
-use crate::inputs::stated::ClusterFlags;
+use from_stack::inputs::stated::ClusterFlags;
 
 /// The result of the same events on a single node.
 #[derive(Clone, Debug)]

@@ -5,7 +5,7 @@ use sim_core::model::PublishMode;
 use sim_core::model::setup::RequestUrl;
 
 use crate::findings::ReportedFinding;
-use crate::trial::Cause;
+use from_stack::trial::Cause;
 
 /// A host name behind a proxy, or a published port.
 #[derive(Clone)]

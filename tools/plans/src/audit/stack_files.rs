@@ -1,28 +1,28 @@
 //! Deploys stack files to an assumed cluster, and describes the result as a dump would.
 use std::sync::Arc;
 
-use dumps::DumpedService;
 use scenarios::known_images;
 use scenarios::profile::Statements;
 use scenarios::sites::SiteHints;
 use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::{FileSpec, ServiceSpec, Setup};
+use docker_api::Service;
 
 use super::placement::Placer;
 use super::start::Input;
 use super::{AuditOptions, AuditedStack};
-use crate::error::PlanError;
-use crate::inputs::assumed::dump::{add_proxies, complete, network, proxy_images};
-use crate::inputs::assumed::{self, is_same, provide_prerequisites};
-use crate::inputs::labels::stack_in_labels;
-use crate::inputs::local::LocalParts;
-use crate::inputs::nearby::NearbyFiles;
-use crate::inputs::sites::add_hints;
-use crate::inputs::stated::{self, ClusterFlags, StatedCluster};
-use crate::inputs::{Assumptions, NAME_MAX, ReadStack, StackSource, checks, read_stack, required};
-use crate::unknown::Unknown;
-use crate::words::key;
+use from_stack::error::PlanError;
+use from_stack::inputs::assumed::dump::{add_proxies, complete, network, proxy_images};
+use from_stack::inputs::assumed::{self, is_same, provide_prerequisites};
+use from_stack::inputs::labels::stack_in_labels;
+use from_stack::inputs::local::LocalParts;
+use from_stack::inputs::nearby::NearbyFiles;
+use from_stack::inputs::sites::add_hints;
+use from_stack::inputs::stated::{self, ClusterFlags, StatedCluster};
+use from_stack::inputs::{Assumptions, NAME_MAX, ReadStack, StackSource, checks, read_stack, required};
+use docker_commands::unknown::Unknown;
+use from_stack::words::key;
 
 /// The cluster after the stacks have been deployed in their order. A stack that docker refuses is left out, unless no
 /// other one remains.
@@ -183,7 +183,7 @@ fn as_dump(placer: Placer, setup: &Setup, read: &[ReadStack]) -> Input {
     let services = read.iter().flat_map(|stack| &stack.objects.services).cloned();
     // Jobs have ended by the time that anything happens.
     for spec in services.filter(|spec| spec.mode.replicated_job.is_none() && spec.mode.global_job.is_none()) {
-        input.dump.services.push(DumpedService { id: spec.name.clone(), spec, ..DumpedService::default() });
+        input.dump.services.push(Service { id: spec.name.clone(), spec, ..Service::default() });
     }
     input.dump.tasks = placer.off_leader().tasks(&input.dump.services);
     input.placer = Some(placer);

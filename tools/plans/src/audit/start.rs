@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use dumps::engine::LocalEngine;
-use dumps::{Dump, DumpedNode, DumpedService, DumpedTask, Values};
+use dumps::{Dump, Values};
 use scenarios::edit::yaml;
 use scenarios::budget::Meter;
 use scenarios::known_images::{self, ImagesFile};
@@ -16,22 +16,22 @@ use sim_core::model::setup::by_image::{find_by_image, has_image_key};
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::setup::image_name;
 use sim_core::model::{ServiceSpec, Setup, TaskState};
-use stacks::api;
+use docker_api as api;
 
 use super::accepted::AcceptedRisks;
 use super::events::{Kind, bad_image};
 use super::placement::Placer;
 use crate::doctor::{Checkup, Diagnosis, Topic};
-use crate::error::PlanError;
+use from_stack::error::PlanError;
 use crate::findings::Level;
 use crate::findings::accept::Acceptance;
-use crate::inputs::assumed::{eligible, is_open};
-use crate::inputs::local::LocalParts;
-use crate::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
-use crate::inputs::stated::StatedCluster;
-use crate::inputs::{Assumptions, StackSource, checks, required};
-use crate::specs::{existing, has_cluster_volume, has_effective_check, replicas, starts_first, time_of_exit};
-use crate::unknown::Unknown;
+use from_stack::inputs::assumed::{eligible, is_open};
+use from_stack::inputs::local::LocalParts;
+use from_stack::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
+use from_stack::inputs::stated::StatedCluster;
+use from_stack::inputs::{Assumptions, StackSource, checks, required};
+use from_stack::specs::{existing, has_cluster_volume, has_effective_check, replicas, starts_first, time_of_exit};
+use docker_commands::unknown::Unknown;
 
 /// When the program of a broken release exits, unless a health check that always passes would not have run by then.
 const EARLY_EXIT: SimDuration = SimDuration::from_secs(1);
@@ -112,7 +112,7 @@ impl Input {
 
     /// The input for a real cluster, with the diagnoses of `doctor`. Fails if the dump has no manager or no services.
     pub(super) fn of_dump(dump: &Dump, engine: &LocalEngine) -> Result<Self, PlanError> {
-        let lacks = match dump.nodes.iter().any(DumpedNode::is_manager) {
+        let lacks = match dump.nodes.iter().any(api::Node::is_manager) {
             true => dump.services.is_empty().then_some("services"),
             false => Some("manager"),
         };
@@ -123,7 +123,7 @@ impl Input {
         let mut diagnoses = Checkup::of_dump(dump, engine, Meter::SILENT).diagnoses;
         diagnoses.retain(|diagnosis| diagnosis.topic != Topic::Routes);
         let mut input = Input { dump: dump.clone(), diagnoses, ..Input::default() };
-        let leads = |node: &DumpedNode| node.manager_status.as_ref().is_some_and(|status| status.leader);
+        let leads = |node: &api::Node| node.manager_status.as_ref().is_some_and(|status| status.leader);
         // The first manager of a scenario leads.
         input.dump.nodes.sort_indirect_by_key(|node| !leads(node));
         let ran: SortedSet<&String> = (dump.tasks.iter())
@@ -314,9 +314,9 @@ fn concealed_dump(input: &Input, with_values: &Setup) -> Dump {
     // Nothing is rolled back by hand, and no config is read.
     dump.services.iter_mut().for_each(|service| service.previous_spec = None);
     dump.configs.iter_mut().for_each(|config| config.data.clear());
-    let proxies: Vec<DumpedService> =
+    let proxies: Vec<api::Service> =
         dump.services.extract_if(.., |service| input.is_assumed_proxy(&service.spec.name)).collect();
-    let proxy_tasks: Vec<DumpedTask> =
+    let proxy_tasks: Vec<api::Task> =
         dump.tasks.extract_if(.., |task| input.is_assumed_proxy(&task.service_id)).collect();
     // Only the assumed cluster knows the ports of images, on which health checks depend.
     let with_images = input.assumed_setup.as_deref().unwrap_or(with_values);

@@ -18,7 +18,7 @@ use super::trial::{self, Outcome};
 use super::wording::{self, Wording};
 use super::{Audit, Risk, RiskCase, RiskFix, Trials, scenario};
 use crate::findings::Level;
-use crate::words::{Names, list, plain, span, spans};
+use from_stack::words::{Names, list, plain, span, spans};
 
 /// The seconds that gossip needs to spread the addresses of new tasks, unless a node misses them.
 const GOSSIP_TIME: u64 = 10;

@@ -1,7 +1,7 @@
 //! Tries the fixes of all rows together, so that an audit of the fixed cluster takes none of them back.
 use sim_core::kernel::{SortIndirect, SortedMap};
 
-use super::Trials;
+use super::{Trials, trial};
 use super::events::Event;
 use super::fix::{self, Fix};
 use super::harm::{self, Case, Cause, Harm};
@@ -9,9 +9,8 @@ use super::model::Model;
 use super::remedy::Change;
 use super::room::Shortage;
 use super::rows::Row;
-use super::trial;
 use crate::findings::Level;
-use crate::trial::in_parallel;
+use from_stack::trial::in_parallel;
 
 /// Adds the fixes that only help after others, and withdraws those that conflict with the fixes of more urgent rows. `baseline` has
 /// all cases without any fix. Returns the number of trials.

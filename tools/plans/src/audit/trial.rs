@@ -16,8 +16,8 @@ use trials::{Action, Base, FINAL_WINDOW, Impact, LONG_PATIENCE, PATIENCE, Trial,
 
 use super::events::{Event, Kind};
 use super::model::Model;
-use crate::specs::has_effective_check;
-use crate::trial::{Cause, FailureBatch, causes_by_frequency, failures};
+use from_stack::specs::has_effective_check;
+use from_stack::trial::{Cause, FailureBatch, causes_by_frequency, failures};
 
 /// Requests per second to each site.
 pub(super) const RATE: u64 = 2;

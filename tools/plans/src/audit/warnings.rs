@@ -13,8 +13,8 @@ use super::{Risk, RiskCase, scenario};
 use crate::findings::kinds::separate_stores;
 use crate::findings::risks::HOST_PORT_MOVES;
 use crate::findings::{Level, ReportedFinding};
-use crate::trial::DeployingNodeTrial;
-use crate::words::{grouped, list, plain};
+use from_stack::trial::DeployingNodeTrial;
+use from_stack::words::{grouped, list, plain};
 
 /// One risk for each kind of warning, and the number of trials for them. What is accepted has a risk of its own.
 pub(super) fn risks(model: &Model, rows: &[Row]) -> (Vec<Risk>, usize) {

@@ -13,7 +13,7 @@ use super::model::{Model, Service, Site};
 use super::room::Shortage;
 use super::rows::{Family, Row};
 use super::seeds::Frequency;
-use crate::words::{NAMES_MAX, Names, list, list_with, span, spans};
+use from_stack::words::{NAMES_MAX, Names, list, list_with, span, spans};
 
 /// Puts a row into words.
 pub(super) struct Wording<'a> {

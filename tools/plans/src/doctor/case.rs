@@ -10,7 +10,7 @@ use dumps::engine::LocalEngine;
 use dumps::pasted::Pasted;
 use dumps::adjust::adjustments;
 use dumps::objects::time;
-use dumps::{Dump, DumpedNode};
+use dumps::Dump;
 use scenarios::profile::{Clue, Profile, Role};
 use scenarios::sites::calls::{self, Call};
 use sim_core::kernel::{SortedMap, SortedSet};
@@ -18,11 +18,12 @@ use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::spec::Mount;
 use sim_core::model::{HostId, ServiceSpec, Storage, TaskState};
+use docker_api::Node;
 
 use super::copy::{ClusterCopy, allowed_hosts};
 use super::evidence::{TasksByNode, tasks_by_node};
-use crate::specs::existing;
-use crate::words::{age, plain, quoted};
+use from_stack::specs::existing;
+use from_stack::words::{age, plain, quoted};
 
 pub(super) const DAY: Duration = Duration::from_secs(24 * 60 * 60);
 /// This long after a replica has moved, the copy of its data that is in use is taken to be the one that counts.
@@ -81,7 +82,7 @@ impl<'a> Case<'a> {
     pub(super) fn is_whole(&self) -> bool {
         self.pasted.is_none()
             && !self.lacks_essential_part()
-            && self.dump.nodes.iter().any(DumpedNode::is_manager)
+            && self.dump.nodes.iter().any(Node::is_manager)
             && (!self.dump.tasks.is_empty()
                 || ["history", "heartbeat"].iter().any(|key| self.dump.settings.contains_key(*key)))
     }
@@ -140,7 +141,7 @@ impl<'a> Case<'a> {
         withheld(risk, self.profile(service)?, Situation::of(self.spec(service)))
     }
 
-    pub(super) fn node(&self, id: &str) -> Option<&'a DumpedNode> {
+    pub(super) fn node(&self, id: &str) -> Option<&'a Node> {
         self.dump.nodes.iter().find(|node| node.id == id)
     }
 

@@ -3,7 +3,7 @@ use dumps::history::ServiceHistory;
 use sim_core::model::initial_state::is_hostname;
 
 use super::case::Case;
-use crate::specs::starts_first;
+use from_stack::specs::starts_first;
 
 pub(super) fn words(words: &[&str]) -> Vec<String> {
     words.iter().map(|word| (*word).to_owned()).collect()

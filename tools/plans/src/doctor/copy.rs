@@ -11,7 +11,7 @@ use sim_core::model::setup::Ties;
 use sim_core::model::{HostId, Service, Setup, constraint};
 use trials::{Base, start_cluster};
 
-use crate::specs::{existing, existing_and_older};
+use from_stack::specs::{existing, existing_and_older};
 
 pub(super) struct ClusterCopy {
     pub(super) setup: Setup,

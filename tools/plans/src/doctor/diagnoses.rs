@@ -141,11 +141,11 @@ fn add_callers(case: &Case<'_>, drafts: &mut Vec<Draft>) {
         let place = if call.variable.is_empty() {
             "its command".to_owned()
         } else {
-            crate::words::variable_name(&call.variable)
+            from_stack::words::variable_name(&call.variable)
         };
         let link = format!("names {} in {place}", call.service);
         // These do not recover by themselves, so they need their own repair.
-        if caller.is_paused() || !case.spec(&call.caller).is_some_and(crate::specs::restarts_always) {
+        if caller.is_paused() || !case.spec(&call.caller).is_some_and(from_stack::specs::restarts_always) {
             drafts[effect].row.notes.push(format!("It {link}, which is down: repair that first."));
             continue;
         }

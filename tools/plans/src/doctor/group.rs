@@ -5,7 +5,7 @@ use sim_core::model::image::ImageReference;
 
 use super::case::Case;
 use super::draft::{Candidate, Draft, Kind};
-use crate::words::{distinct, list};
+use from_stack::words::{distinct, list};
 
 /// A replica with its service.
 pub(super) type Member<'c, 'a> = (&'c ServiceHistory<'a>, &'c ReplicaHistory<'a>);

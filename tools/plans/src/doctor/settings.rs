@@ -14,7 +14,7 @@ use sim_core::model::command::{ClientWait, ResolveImage, StackDeploy};
 use super::case::Case;
 use super::draft::Candidate;
 use super::group::Group;
-use crate::words::grouped;
+use from_stack::words::grouped;
 
 /// The least memory that a killed program is assumed to need: few servers need less.
 const MEMORY_USE_MIN: i64 = 200 << 20;

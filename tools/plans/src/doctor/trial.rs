@@ -3,14 +3,13 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use reports::plural;
 use scenarios::Cluster;
-use advice::data_notes::is_harm;
+use reports::analysis::data_notes::is_harm;
 use scenarios::cluster::secs;
 use dumps::history::{Condition, ServiceHistory, TaskRecord};
 use dumps::objects::node_names;
 use dumps::scenario::with_node_reference;
 use scenarios::shell::quote;
 use scenarios::sites::Route;
-use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::{DataCertainty, Service, ServiceId, Setup, TaskState, UpdateOrder, UpdateState};
 use trials::{Action, Goal, STABLE_PERIOD, Trial, through_nodes};
@@ -21,9 +20,9 @@ use super::diagnoses::has_way_back;
 use super::doubts::{self, may_be_dropped, waits};
 use super::draft::{Candidate, Draft};
 use super::{Diagnosis, Repair, shell};
-use crate::trial::exits::WAIT_MAX;
-use crate::trial::{is_healthy, working};
-use crate::words::{distinct, list, plain, span};
+use from_stack::trial::exits::WAIT_MAX;
+use from_stack::trial::{is_healthy, working};
+use from_stack::words::{distinct, list, plain, span};
 
 /// The most repairs that a row offers.
 const REPAIRS_MAX: usize = 2;

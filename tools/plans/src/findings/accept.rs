@@ -9,10 +9,10 @@ use stacks::Stack;
 use crate::findings::Topic;
 use crate::findings::kinds::KINDS;
 use crate::findings::risks::{self, RISKS};
-use crate::words::plain;
+use from_stack::words::plain;
 
 /// The keys under which a file accepts kinds, at its top or in a service.
-pub(crate) const KEYS: [&str; 2] = [crate::inputs::stated::KEY, "accept"];
+pub(crate) const KEYS: [&str; 2] = [from_stack::inputs::stated::KEY, "accept"];
 
 /// Kinds that files may still accept, although no finding has them.
 const RETIRED: [&str; 1] = ["behind-traefik"];

@@ -1,7 +1,7 @@
 //! The advice of a finding.
 use sim_core::kernel::SimDuration;
 
-use crate::words::full_list;
+use from_stack::words::full_list;
 
 const LABELS: &str = "deploy.labels.";
 

@@ -4,20 +4,20 @@
 //! the change touches. The same kinds of findings judge it. What they find there as well, and no less severe, is standing.
 use std::sync::Arc;
 
-use advice::keeps_data;
+use scenarios::profile::keeps_data;
 use sim_core::kernel::{SortIndirect, SimDuration, SortedSet};
 use sim_core::model::setup::by_image::image_key;
 use sim_core::model::command::{ResolveImage, STACK_IMAGE_LABEL, StackDeploy};
 use sim_core::model::setup::{ImageProfile, ImageSetup};
 use sim_core::model::{HostId, ServiceSpec};
 
-use crate::fields::{Change, Field};
+use from_stack::fields::{Change, Field};
 use crate::findings::accept::Accepted;
 use crate::findings::data::is_overlap_in_update;
 use crate::findings::{Evidence, Level, Proof, ReportedFinding, Topic, kinds};
-use crate::inputs::{Gaps, Prepared};
-use crate::trial::{Action, End, Runs, ServiceOutcome, ServicePlan, full_name};
-use crate::words::{belongs, span};
+use from_stack::inputs::{Gaps, Prepared};
+use from_stack::trial::{Action, End, Runs, ServiceOutcome, ServicePlan, full_name};
+use from_stack::words::{belongs, span};
 
 /// How many runs of the baseline are made at first. More follow only if a finding still looks new.
 const FIRST_RUNS: usize = 2;

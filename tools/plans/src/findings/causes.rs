@@ -5,11 +5,11 @@ use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::kernel::SimDuration;
 use sim_core::model::{Failure, HostId, OomKill, OomScope, ProxyProblem, PublishMode, ServiceMode, ServiceSpec, UpdateOrder, UpdateState};
 
-use crate::inputs::assumed::proxy_name;
-use crate::specs::{check_always_passes, has_check};
-use crate::trial::exits::{UnseenKill, profiles, time_to_hang};
-use crate::trial::{Action, Blockage, Cause, ENTRY_CHECK, End, NodeReason, Runs, ServiceOutcome, ServicePlan, WayOutcome};
-use crate::words::{key, list, memory, obstacle_name, plain, span, time_spent, variable_name};
+use from_stack::inputs::assumed::proxy_name;
+use from_stack::specs::{check_always_passes, has_check};
+use from_stack::trial::exits::{UnseenKill, profiles, time_to_hang};
+use from_stack::trial::{Action, Blockage, Cause, ENTRY_CHECK, End, NodeReason, Runs, ServiceOutcome, ServicePlan, WayOutcome};
+use from_stack::words::{key, list, memory, obstacle_name, plain, span, time_spent, variable_name};
 
 /// Why docker shows no error for tasks that fail their health check.
 pub(crate) const UNHEALTHY: &str =

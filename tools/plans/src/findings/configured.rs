@@ -5,12 +5,12 @@ use sim_core::model::{ContainerSpec, ServiceSpec, Setup};
 use stacks::Stack;
 
 use super::{Kind, ReportedFinding, Statement};
-use crate::dump::has_digest;
-use crate::inputs::assumed::eligible;
-use crate::inputs::{OwnData, Prepared, SourceView};
-use crate::specs::{replicas, runs_once};
-use crate::trial::ServiceOutcome;
-use crate::unknown::Unknown;
+use from_stack::dump::has_digest;
+use from_stack::inputs::assumed::eligible;
+use from_stack::inputs::{OwnData, Prepared, SourceView};
+use from_stack::specs::{replicas, runs_once};
+use from_stack::trial::ServiceOutcome;
+use docker_commands::unknown::Unknown;
 
 /// What the services of one stack share.
 #[derive(Clone, Copy)]

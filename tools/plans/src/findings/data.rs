@@ -5,8 +5,8 @@ use sim_core::model::{DataCertainty, DataEvent};
 
 use super::kinds::{data_damaged, data_unusable, two_on_one_volume};
 use super::{Kind, Proof, ReportedFinding, Witness, how_often};
-use crate::specs::starts_first;
-use crate::trial::{Runs, ServiceOutcome, ServicePlan, full_name};
+use from_stack::specs::starts_first;
+use from_stack::trial::{Runs, ServiceOutcome, ServicePlan, full_name};
 
 /// Describes the harm that a note shows as the predicate of a sentence, such as `damages its data`. `None` for other
 /// notes.

@@ -5,9 +5,9 @@ use sim_core::model::command::ServiceCreate;
 
 use super::configured::{ConfiguredService, Context};
 use super::{Evidence, ReportedFinding};
-use crate::inputs::Prepared;
-use crate::specs::{existing, replicas};
-use crate::trial::{ServiceOutcome, ServicePlan, full_name};
+use from_stack::inputs::Prepared;
+use from_stack::specs::{existing, replicas};
+use from_stack::trial::{ServiceOutcome, ServicePlan, full_name};
 
 /// A service of the new files, with its old spec and its outcome in each run.
 pub(super) struct DeployedService<'a> {

@@ -3,7 +3,7 @@ use sim_core::model::ProxyProblem;
 use sim_core::model::setup::RequestUrl;
 use sim_core::proxy::DeclaredRoute;
 
-use crate::trial::Cause;
+use from_stack::trial::Cause;
 
 /// The requests to its service that a finding makes fail.
 #[derive(Clone, Debug)]

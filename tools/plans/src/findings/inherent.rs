@@ -1,5 +1,5 @@
 //! The one rule for outages that come with a setup. Plans and audits report them as notes, and never fail for them.
-use advice::keeps_data;
+use scenarios::profile::keeps_data;
 use sim_core::model::{ServiceSpec, Setup};
 
 /// An outage that may be inherent.

@@ -13,10 +13,10 @@ use sim_core::model::spec::{Mount, MountKind};
 use super::commands::variable;
 use super::configured::ConfiguredService;
 use super::deployed::DeployedService;
-use crate::dump::has_digest;
-use crate::specs::{names_node, replicas, starts_first};
-use crate::trial::quotations;
-use crate::words::plain;
+use from_stack::dump::has_digest;
+use from_stack::specs::{names_node, replicas, starts_first};
+use from_stack::trial::quotations;
+use from_stack::words::plain;
 
 /// The endings of single files that hold data, and not settings.
 const DATA_FILES: [&str; 4] = [".db", ".sqlite", ".sqlite3", "/acme.json"];

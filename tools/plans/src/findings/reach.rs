@@ -16,13 +16,11 @@ use stacks::IgnoredNetworking;
 pub(crate) use self::place::LabelPlace;
 pub(crate) use self::proxies::{Proxy, Routed, in_labels};
 use crate::findings::deployed::earlier_services;
-use crate::findings::kinds::{
-    no_route, peer_unreachable, port_exposed, proxy_network, proxy_settings, route_conflict, wrong_port,
-};
+use crate::findings::kinds::{no_route, peer_unreachable, port_exposed, proxy_network, proxy_settings, route_conflict, wrong_port};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Statement};
-use crate::inputs::{Prepared, SourceView, assumed};
-use crate::unknown::Unknown;
-use crate::words::{belongs, key, plain};
+use from_stack::inputs::{Prepared, SourceView, assumed};
+use docker_commands::unknown::Unknown;
+use from_stack::words::{belongs, key, plain};
 
 /// A rule about reachability. It gets the layouts after and before the change; without a change, both are the same.
 pub(crate) type Check = fn(&Layout<'_>, &Layout<'_>) -> Vec<ReportedFinding>;
@@ -226,12 +224,12 @@ impl<'a> Layout<'a> {
 
     /// True if a value has a placeholder, or the digest of a dump.
     pub(crate) fn is_unknown(&self, text: &str) -> bool {
-        self.unknown.is_in(text) || crate::dump::has_digest(text)
+        self.unknown.is_in(text) || from_stack::dump::has_digest(text)
     }
 
     /// True if two values differ, whatever their unknown parts are.
     pub(crate) fn differ(&self, left: &str, right: &str) -> bool {
-        ![left, right].into_iter().any(crate::dump::has_digest) && self.unknown.differ(left, right)
+        ![left, right].into_iter().any(from_stack::dump::has_digest) && self.unknown.differ(left, right)
     }
 
     /// The name of a service in findings.

@@ -5,10 +5,10 @@ use sim_core::kernel::SortedSet;
 use sim_core::model::{ServiceMode, UpdateState};
 
 use super::{causes, how_often};
-use crate::specs::{end_of_loop, names_node};
-use crate::trial::exits::Fate;
-use crate::trial::{Blockage, End, Runs, ServiceOutcome, ServicePlan, TaskEnd};
-use crate::words::{list, plain};
+use from_stack::specs::{end_of_loop, names_node};
+use from_stack::trial::exits::Fate;
+use from_stack::trial::{Blockage, End, Runs, ServiceOutcome, ServicePlan, TaskEnd};
+use from_stack::words::{list, plain};
 
 /// The first run whose end passes `is_failure`, and a text such as ` in 3 of 20 runs`. `None` if there is none, or if
 /// the data of the service is the cause, which is a finding of its own.
@@ -106,7 +106,7 @@ pub(super) fn lacks_assumed_node(runs: &Runs<'_>, outcome: &ServiceOutcome) -> b
     let prepared = runs.prepared;
     let has_assumed_labels = constraints.iter().any(|constraint| prepared.assumes(constraint));
     let has_assumed_size =
-        !prepared.stated.has_sizes_for(spec, &crate::inputs::assumed::eligible(&prepared.setup, spec));
+        !prepared.stated.has_sizes_for(spec, &from_stack::inputs::assumed::eligible(&prepared.setup, spec));
     // Assumed nodes have every plugin that can exist.
     if prepared.basis.cluster.is_some() || excluded_by("plugins") {
         return false;

@@ -10,9 +10,9 @@ use sim_core::model::{ServiceSpec, Setup};
 use super::configured::{ConfiguredService, Context};
 use super::reach::{self, Layout};
 use super::{Evidence, ReportedFinding, deployed, kinds};
-use crate::inputs::{OwnData, SourceView, StackSource};
-use crate::unknown::Unknown;
-use crate::words::{grouped, key};
+use from_stack::inputs::{OwnData, SourceView, StackSource};
+use docker_commands::unknown::Unknown;
+use from_stack::words::{grouped, key};
 
 /// A rule about the services of one stack.
 pub(super) type Rule = fn(&[ConfiguredService<'_>]) -> Vec<ReportedFinding>;

@@ -6,8 +6,8 @@ use sim_core::model::obstacle::ObstacleKind;
 use super::deployed::{self, DeployedService};
 use super::kinds::never_converges;
 use super::{Evidence, Level, ReportedFinding, causes, rollout};
-use crate::specs::has_cluster_volume;
-use crate::trial::{Runs, ServiceOutcome, TaskEnd};
+use from_stack::specs::has_cluster_volume;
+use from_stack::trial::{Runs, ServiceOutcome, TaskEnd};
 
 /// Adds a note for each unchanged service that has no working task before and after any run, unless a finding says why. With a
 /// dump, the diagnoses of the real cluster name such services.

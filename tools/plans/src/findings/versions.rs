@@ -8,7 +8,7 @@ use sim_core::model::image::ImageReference;
 use sim_core::model::setup::image_name;
 
 use super::configured::ConfiguredService;
-use crate::words::plain;
+use from_stack::words::plain;
 
 /// The prefixes of version numbers in tags.
 const PREFIXES: [&str; 6] = ["version-", "release-", "RELEASE.", "pg", "v", ""];

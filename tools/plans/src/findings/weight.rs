@@ -1,7 +1,7 @@
 //! Applies the rule for inherent outages to the findings of a plan.
 use super::inherent::Outage;
 use super::{Evidence, Level, ReportedFinding, Topic};
-use crate::trial::full_name;
+use from_stack::trial::full_name;
 
 /// Marks the interruptions that come with the restart of a single replica with data. The baseline must have judged them.
 pub(crate) fn mark_inherent(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {

@@ -4,8 +4,8 @@ use sim_core::model::setup::SecondWriter;
 use sim_core::model::{DataEvent, Setup, TrafficId};
 
 use super::{ReportedFinding, kinds};
-use crate::specs::check_never_passes;
-use crate::trial::{End, Runs, ServiceOutcome, full_name};
+use from_stack::specs::check_never_passes;
+use from_stack::trial::{End, Runs, ServiceOutcome, full_name};
 
 /// A run in which a finding comes true, and what shows it there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -13,11 +13,12 @@ mod search;
 use reports::locale::Locale;
 use advice::safety::{Situation, withheld};
 use advice::search::Verdict;
-use advice::{DataRisk, keeps_data};
+use advice::DataRisk;
+use scenarios::profile::keeps_data;
 
 pub(crate) use self::bad_release::against_bad_release;
-use self::confirm::{Confirmed, Goal};
 pub(crate) use self::files::Files;
+use self::confirm::{Confirmed, Goal};
 use self::files::{Edited, Patch, Unwritten};
 use self::remedy::{Drafter, Remedy};
 use self::search::{Found, impact, is_unmeasured};
@@ -25,8 +26,8 @@ use super::{AppliedAdvice, FixedFiles};
 use crate::findings::data::{is_overlap, is_overlap_in_update};
 use crate::findings::{Evidence, Finding, Level, ReportedFinding, in_words, kinds};
 use crate::fixes::untried_repair;
-use crate::trial::{End, full_name};
-use crate::words::plain;
+use from_stack::trial::{End, full_name};
+use from_stack::words::plain;
 
 /// The services that need a remedy, each with the index of its finding.
 #[derive(Default)]

@@ -2,11 +2,11 @@
 use scenarios::budget::Meter;
 use stacks::StackFile;
 
-use crate::error::PlanError;
+use from_stack::error::PlanError;
 use crate::findings::{Setting, in_words};
-use crate::inputs::Question;
+use from_stack::inputs::Question;
 use crate::plan::{PlanOptions, metered_plan};
-use crate::words::plain;
+use from_stack::words::plain;
 
 /// The most plans of one fix. Advice can uncover a finding that further advice helps against.
 const ROUNDS_MAX: usize = 4;

@@ -2,14 +2,14 @@
 use std::sync::Arc;
 
 use super::PlanOptions;
-use crate::assumption::Assumption;
+use from_stack::assumption::Assumption;
 use crate::findings::kinds::{image_of_client, path_of_client};
 use crate::findings::{Evidence, Level, ReportedFinding, Topic};
-use crate::inputs::assumed::{self, NodeSize};
-use crate::inputs::stated::ClusterFlags;
-use crate::inputs::{Inputs, Question};
-use crate::trial::{DeployingNodeTrial, End, Runs, full_name};
-use crate::words::{distinct, list, plain};
+use from_stack::inputs::assumed::{self, NodeSize};
+use from_stack::inputs::stated::ClusterFlags;
+use from_stack::inputs::{Inputs, Question};
+use from_stack::trial::{DeployingNodeTrial, End, Runs, full_name};
+use from_stack::words::{distinct, list, plain};
 use scenarios::budget::Meter;
 
 /// The code of the assumption that names the findings which a single node does not have.

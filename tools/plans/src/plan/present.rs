@@ -12,14 +12,14 @@ use sim_core::model::setup::ExistingService;
 use sim_core::model::{ObjectId, ServiceSpec, TaskState};
 
 use crate::doctor::{Checkup, Diagnosis, Topic};
-use crate::fields::differences;
+use from_stack::fields::differences;
 use crate::findings::versions::{is_downgrade, refuses_data};
 use crate::findings::{self, Level, ReportedFinding, kinds};
-use crate::inputs::Prepared;
-use crate::inputs::assumed::eligible;
-use crate::specs::{existing, replicas};
-use crate::trial::{Runs, ServiceOutcome, full_name};
-use crate::words::list;
+use from_stack::inputs::Prepared;
+use from_stack::inputs::assumed::eligible;
+use from_stack::specs::{existing, replicas};
+use from_stack::trial::{Runs, ServiceOutcome, full_name};
+use from_stack::words::list;
 
 /// A problem of the stack or of the nodes.
 #[derive(Clone, Debug)]

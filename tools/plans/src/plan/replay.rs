@@ -5,7 +5,7 @@ use std::fmt::Write;
 
 use scenarios::cluster::secs;
 use dumps::objects::node_names;
-use dumps::{Dump, DumpedNode};
+use dumps::Dump;
 use scenarios::edit::yaml;
 use scenarios::budget::Meter;
 use scenarios::known_images::ImagesFile;
@@ -17,15 +17,16 @@ use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::model::{ObjectId, DockerCommand, ServiceSpec, Setup, TrafficId};
 use sim_core::model::command::{StackCommand, StackDeploy};
 use sim_core::model::setup::{Load, Origin, Stimulus, Ties, image_name};
+use docker_api::Node;
 
 use crate::findings::{Proof, ReportedFinding, ScenarioFile, Witness};
-use crate::inputs::assumed::dump::{add_proxies, complete, proxy_images};
-use crate::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
-use crate::inputs::{Prepared, checks, required, stack_name};
-use crate::specs::{existing, existing_and_older, restart_delay};
-use crate::trial::exits::{WAIT_MAX, lifetime};
-use crate::trial::{End, Outcome, Runs, ServiceOutcome, Trial, full_name, in_parallel};
-use crate::words::plain;
+use from_stack::inputs::assumed::dump::{add_proxies, complete, proxy_images};
+use from_stack::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
+use from_stack::inputs::{Prepared, checks, required, stack_name};
+use from_stack::specs::{existing, existing_and_older, restart_delay};
+use from_stack::trial::exits::{WAIT_MAX, lifetime};
+use from_stack::trial::{End, Outcome, Runs, ServiceOutcome, Trial, full_name, in_parallel};
+use from_stack::words::plain;
 
 /// The most findings of a plan that get a scenario.
 const SCENARIOS_MAX: usize = 20;
@@ -156,7 +157,7 @@ impl<'a> Replay<'a> {
                 let round = lifetime(self.setup, spec).unwrap_or(secs(30)) + restart_delay(spec);
                 let until = self.end + round.min(WAIT_MAX).times(2);
                 let times = [self.end, until].map(|time| time.to_string());
-                let most = crate::specs::replicas(spec).unwrap_or(run.eligible as u64).checked_sub(1)?;
+                let most = from_stack::specs::replicas(spec).unwrap_or(run.eligible as u64).checked_sub(1)?;
                 (json!({ "sometimes": times, "service": service, "running": { "max": most } }), until)
             }
         })
@@ -247,7 +248,7 @@ impl<'a> Replay<'a> {
                 let in_order = nodes
                     .iter()
                     .filter(|node| node.is_manager())
-                    .chain(nodes.iter().filter(|node| !DumpedNode::is_manager(node)));
+                    .chain(nodes.iter().filter(|node| !Node::is_manager(node)));
                 let hosts: Vec<&String> = in_order.map(|node| &names[node.id.as_str()]).collect();
                 traffic["through"] =
                     through.iter().filter_map(|host| Some(json!(hosts.get(host.0 as usize)?))).collect();

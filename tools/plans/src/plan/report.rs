@@ -4,15 +4,14 @@ use reports::locale::Locale;
 use scenarios::sites::SiteList;
 use sim_core::kernel::{SortedMap, SortedSet};
 
-use crate::assumption::Assumption;
-use crate::error::PlanError;
+use from_stack::assumption::Assumption;
+use from_stack::error::PlanError;
 use crate::findings::accept::Acceptance;
 use crate::findings::{Level, ReportedFinding, ScenarioFile, Setting, Topic, summarize_settings};
-use crate::inputs::shown::{UNKNOWN, listing};
+use from_stack::inputs::shown::{UNKNOWN, listing};
 use crate::plan::{FixedFiles, Plan, Verdict};
-use crate::trial::Downtime;
-use crate::trial::{Action, Ending, ServicePlan, WhatIf};
-use crate::words::{list, plain};
+use from_stack::trial::{Downtime, Action, Ending, ServicePlan, WhatIf};
+use from_stack::words::{list, plain};
 
 /// The answer of [`plan_report`](crate::plan_report). All formats are printed from it.
 #[derive(Clone, Debug)]

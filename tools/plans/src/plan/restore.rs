@@ -1,9 +1,9 @@
 //! Puts the files' own words into a report, in place of the placeholders for unknown values.
 use super::PlanReport;
-use crate::fields::{Change, Field};
+use from_stack::fields::{Change, Field};
 use crate::findings::Finding;
-use crate::trial::ServicePlan;
-use crate::unknown::{Unknown, UnknownSetting};
+use from_stack::trial::ServicePlan;
+use docker_commands::unknown::{Unknown, UnknownSetting};
 
 /// Replaces all placeholders in a report.
 pub(super) fn restore(report: &mut PlanReport, unknown: &Unknown) {

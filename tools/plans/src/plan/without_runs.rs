@@ -4,14 +4,14 @@ use sim_core::model::command::StackDeploy;
 use stacks::{Client, ErrorKind, StackError};
 
 use super::{Plan, PlanReport};
-use crate::assumption::Assumption;
+use from_stack::assumption::Assumption;
 use crate::findings::ReportedFinding;
 use crate::findings::kinds::refused;
-use crate::inputs::refusal::message;
-use crate::inputs::{Basis, Inputs, Prepared, Question, Target, has_same_refusal, shown};
-use crate::trial::Ending;
-use crate::unknown::Missing;
-use crate::words::{key, list, plain};
+use from_stack::inputs::refusal::message;
+use from_stack::inputs::{Basis, Inputs, Prepared, Question, Target, has_same_refusal, shown};
+use from_stack::trial::Ending;
+use docker_commands::unknown::Missing;
+use from_stack::words::{key, list, plain};
 
 /// The code of the assumption that lists the files whose old version is unknown.
 const UNCOMPARED: &str = "uncompared-files";
@@ -73,7 +73,7 @@ impl PlanReport {
     #[must_use]
     pub fn is_uneventful(&self, has_same_text: bool) -> bool {
         // A job runs again with any deployment.
-        let is_same = |service: &crate::ServicePlan| {
+        let is_same = |service: &from_stack::trial::ServicePlan| {
             service.stays()
                 || service.fields.is_empty() && self.endings.get(&service.name) == Some(&Ending::RunsAgain)
         };

@@ -9,9 +9,9 @@ use sim_core::kernel::{SortIndirect, SortedSet};
 use crate::audit::{Audit, Inherent, Risk, SingleNode};
 use crate::findings::kinds::{image_of_client, path_of_client};
 use crate::findings::{Level, risks};
-use crate::words::{Names, full_list, grouped, plain};
-use reports::document::terminal;
-use reports::document::{Block, Document, Entry, Language, Span};
+use from_stack::words::{Names, full_list, grouped, plain};
+use reports::document::{terminal, Block, Document, Entry, Language, Span};
+use reports::wording::sites::site_sentences;
 
 /// The lines of one screen.
 const SCREEN_LINES: usize = 30;
@@ -111,7 +111,7 @@ fn sites(audit: &Audit, medium: Medium<'_>) -> Vec<String> {
         Medium::Terminal | Medium::Page { .. } => usize::MAX,
     };
     let mut sentences =
-        audit.sites.sentences(audit.stack.as_deref().unwrap_or_default(), limit, Locale::ENGLISH);
+        site_sentences(&audit.sites, audit.stack.as_deref().unwrap_or_default(), limit, Locale::ENGLISH);
     sentences.extend(audit.load_balancer.clone());
     sentences
 }

@@ -5,9 +5,8 @@ use sim_core::model::obstacle::ObstacleKind;
 
 use crate::doctor::{Checkup, Diagnosis, Repair};
 use crate::findings::Level;
-use crate::words::list;
-use reports::document::{Block, Document, Entry, Language};
-use reports::document::{markdown, terminal};
+use from_stack::words::list;
+use reports::document::{Block, Document, Entry, Language, markdown, terminal};
 
 /// The lines of one screen.
 const SCREEN_LINES: usize = 45;

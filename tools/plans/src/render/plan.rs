@@ -15,9 +15,8 @@ use sim_core::kernel::SortIndirect;
 
 use crate::findings::ReportedFinding;
 use crate::plan::PlanReport;
-use crate::words::shortened;
-use reports::document::terminal;
-use reports::document::{Block, Document, Language};
+use from_stack::words::shortened;
+use reports::document::{terminal, Block, Document, Language};
 
 /// The most sentences at the end of a comment.
 const SENTENCES_MAX: usize = 20;

@@ -1,6 +1,6 @@
 //! The list of advice: what it withholds from services with data, and its page in the docs.
-use plans::Plan;
 use advice::{DataRisk, RULES, Rule};
+use plans::Plan;
 
 use crate::world::{Case, found};
 

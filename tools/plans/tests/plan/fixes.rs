@@ -5,7 +5,8 @@ use std::path::Path;
 use std::process::Command;
 
 use expect_test::expect;
-use plans::{FixedFiles, Level, PlanOptions, PlanReport, Question, Target, fix, plan_report};
+use from_stack::inputs::{Question, Target};
+use plans::{FixedFiles, Level, PlanOptions, PlanReport, fix, plan_report};
 use scenarios::known_images::ImagesFile;
 use scenarios::stack_deploy;
 use stacks::{Client, StackFile};

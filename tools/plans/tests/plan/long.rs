@@ -18,7 +18,7 @@ fn long_plan(services: usize) -> Plan {
         let reasons =
             vec![format!("The reason of number {number} is its own, and takes many more words to explain.")];
         plan.findings.push(plans::Finding { service: Some(name.clone()), text, reasons, ..finding.clone() });
-        plan.services.push(plans::ServicePlan { name, ..service.clone() });
+        plan.services.push(from_stack::trial::ServicePlan { name, ..service.clone() });
     }
     plan.story = plan.story.repeat(400);
     plan

@@ -1,8 +1,9 @@
 //! Routes, networks and ports that do not lead to a service.
 use std::collections::BTreeMap;
 
-use plans::Level::{Note, Problem, Warning};
-use plans::{Level, Plan, Question, Target};
+use from_stack::inputs::{Question, Target};
+use plans::Level::{self, Note, Problem, Warning};
+use plans::Plan;
 use stacks::Client;
 
 use crate::world::{Case, files, found};

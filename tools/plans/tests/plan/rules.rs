@@ -1,5 +1,6 @@
 //! Rules that hold for every plan.
-use plans::{Action, Verdict};
+use from_stack::trial::Action;
+use plans::Verdict;
 
 use crate::world::{Case, found};
 

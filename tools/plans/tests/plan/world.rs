@@ -1,8 +1,10 @@
 //! A small cluster, the stacks that run on it, and questions about them.
 use std::collections::BTreeMap;
 
-use plans::{Advice, Finding, Plan, PlanError, PlanOptions, PlanReport, Question, Target, plan_report};
 use dumps::{Dump, DumpFile};
+use from_stack::error::PlanError;
+use from_stack::inputs::{Question, Target};
+use plans::{Advice, Finding, Plan, PlanOptions, PlanReport, plan_report};
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Value, json};
 use stacks::{Client, Stack, StackFile};

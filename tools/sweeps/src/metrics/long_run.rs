@@ -2,8 +2,8 @@
 use reports::analysis::leadership::Leadership;
 use reports::analysis::profile::Role;
 use reports::analysis::roles::Roles;
-use reports::analysis::sites::availability::{SiteImpact, SiteMeter};
 use reports::analysis::run::is_long_run;
+use reports::analysis::sites::availability::{SiteImpact, SiteMeter};
 use scenarios::runner::RunOutcome;
 
 use super::{

@@ -1,7 +1,7 @@
 //! What a number of workers achieves, and the scenarios that show why one fewer is too few.
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
-use scenarios::cluster::SimDuration;
 use scenarios::budget::{Share, work};
+use scenarios::cluster::SimDuration;
 use scenarios::shell::quote;
 use scenarios::sites::{SiteList, sites_of_cluster};
 use scenarios::{Scenario, known_images};

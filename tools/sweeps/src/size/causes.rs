@@ -1,14 +1,14 @@
 //! Why a service misses its target, from the engine's record of obstacles, and whether more workers can change that.
 use std::cell::OnceCell;
 
-use reports::wording::obstacles::ObstacleWords;
 use reports::locale::Locale;
+use reports::wording::obstacles::ObstacleWords;
 use scenarios::cluster::Cluster;
 use sim_core::Recording;
-use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter, Rejection};
-use sim_core::metrics::obstacles::ObstacleTime;
 use sim_core::kernel::SortedSet;
+use sim_core::metrics::obstacles::ObstacleTime;
 use sim_core::model::constraint::Operator;
+use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter, Rejection};
 use sim_core::model::setup::SwarmPart;
 use sim_core::model::{Constraint, OomScope, ServiceMode, ServiceSpec};
 use trials::{Impact, remaining_obstacles};

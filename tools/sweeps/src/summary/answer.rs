@@ -19,8 +19,12 @@ impl Summary {
     /// The answer: the given verdict, the ranking of the runs in `ranked`, and which combinations pass or harm data.
     pub(super) fn answer(&self, verdict: String, ranked: &Summary) -> Vec<Part> {
         let Some([best, worst]) = ranked.extremes else { return vec![Part::plain("There are no runs.")] };
-        let verdict =
-            reports::formats::document::report::Verdict { tone: self.verdict_tone(), word: None, text: verdict, remarks: Vec::new() };
+        let verdict = reports::formats::document::report::Verdict {
+            tone: self.verdict_tone(),
+            word: None,
+            text: verdict,
+            remarks: Vec::new(),
+        };
         let mut lines = vec![Part::Verdict(verdict)];
         if ranked.best().is_some() {
             let availability = ranked.mean(&ranked.cells[best], &ranked.headline.availability);
@@ -273,9 +277,14 @@ mod tests {
             .flat_map(|seed| (0..values).map(move |x| (seed, x)))
             .map(|(seed, x)| row(seed, x))
             .collect();
-        let answer =
-            reports::formats::document::report::Section::new(reports::formats::document::report::Topic::Verdict, Summary::new(&sweep, &rows).answer_with_ties());
-        reports::formats::document::report::sections_text(&[answer], reports::locale::Locale::ENGLISH).to_string().trim_end().to_owned()
+        let answer = reports::formats::document::report::Section::new(
+            reports::formats::document::report::Topic::Verdict,
+            Summary::new(&sweep, &rows).answer_with_ties(),
+        );
+        reports::formats::document::report::sections_text(&[answer], reports::locale::Locale::ENGLISH)
+            .to_string()
+            .trim_end()
+            .to_owned()
     }
 
     #[test]

@@ -3,8 +3,8 @@
 use std::cell::LazyCell;
 use std::cmp::Reverse;
 
-use scenarios::cluster::Cluster;
 use scenarios::budget::{Meter, work};
+use scenarios::cluster::Cluster;
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::{Storage, constraint};
 use trials::{Trial, is_under_way, remaining_obstacles};

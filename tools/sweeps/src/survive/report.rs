@@ -3,9 +3,9 @@ use std::ops::Range;
 
 use reports::document::{Block, terminal};
 use reports::formats::obstacles::breakdown_json;
-use reports::wording::obstacles::{breakdown_text, obstacle_label};
 use reports::locale::Locale;
 use reports::phrases::joined;
+use reports::wording::obstacles::{breakdown_text, obstacle_label};
 use reports::{Tone, counted, plural};
 use serde_json::{Value, json};
 use sim_core::model::obstacle::Obstacle;

@@ -6,8 +6,8 @@ use sim_core::model::setup::{ImageProfile, OnStop};
 use sim_core::model::spec::HealthConfig;
 use sim_core::model::{BackendEvent, ContainerEvent, Fact, HostId, PublishMode, ServiceSpec, TaskId};
 
-use sim_core::model::Setup;
 use sim_core::kernel::SortIndirect;
+use sim_core::model::Setup;
 use sim_core::record::Existence;
 
 use crate::sides::{Series, ServiceRun, Side};
@@ -99,8 +99,7 @@ fn lifetimes<'a>(input: &'a Setup, recording: &'a Recording) -> Vec<Lifetime<'a>
             lifetimes.insert(task, lifetime);
         }
         let Some(lifetime) = lifetimes.get_mut(&task) else { continue };
-        let keeps_answering =
-            || input.on_stop_of(&lifetime.spec.task.container.image) == OnStop::KeepServing;
+        let keeps_answering = || input.on_stop_of(&lifetime.spec.task.container.image) == OnStop::KeepServing;
         if event == ContainerEvent::StopSignal && !(lifetime.has_host_port() && keeps_answering()) {
             lifetime.retires = lifetime.retires.min(time);
         } else if event == ContainerEvent::Healthy {

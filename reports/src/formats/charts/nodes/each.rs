@@ -2,7 +2,7 @@
 use std::ops::Range;
 
 use plotters::prelude::*;
-use sim_core::kernel::{SortIndirect, SimTime};
+use sim_core::kernel::{SimTime, SortIndirect};
 use sim_core::metrics::time_series::NodeSample;
 
 use super::samples::{Quantity, Samples};

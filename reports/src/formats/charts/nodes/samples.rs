@@ -2,8 +2,8 @@
 use std::ops::Range;
 
 use sim_core::Recording;
-use sim_core::metrics::time_series::NodeSample;
 use sim_core::kernel::SimTime;
+use sim_core::metrics::time_series::NodeSample;
 
 use crate::analysis::available_nodes::obstacle;
 use crate::formats::charts::panel::COLUMNS;

@@ -3,7 +3,7 @@
 //! A long run has too many of them. What follows directly on a command, a fault or a change of role is worth the most, so
 //! the same number is kept after each of these.
 use sim_core::capture::RaftCapture;
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect};
 use sim_core::model::{Fact, FactRecord};
 
 use crate::Run;
@@ -28,7 +28,7 @@ impl Detail {
         let budget = if facts.len() < LARGE_RUN_FACTS { ITEMS_MAX } else { ITEMS_OF_LARGE_RUN_MAX };
         let is_turning_point = |record: &FactRecord| {
             matches!(record.fact, Fact::Command { .. } | Fact::RaftRole { .. })
-                || run.recording.record.fact.fault().is_some()
+                || record.fact.fault().is_some()
         };
         let turning_points: Vec<SimTime> =
             facts.iter().filter(|record| is_turning_point(record)).map(|record| record.time).collect();

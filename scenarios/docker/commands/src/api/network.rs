@@ -51,8 +51,8 @@ pub(super) fn add_extras(spec: &api::NetworkSpec, extras: &mut NetworkExtras) ->
     extras.ipam_options = spec.ipam.as_ref().map(|ipam| ipam.options.clone()).unwrap_or_default();
     for (index, pool) in pools(spec) {
         if !pool.auxiliary_addresses.is_empty() {
- extras.auxiliary_addresses.insert(index, pool.auxiliary_addresses.clone());
- }
+            extras.auxiliary_addresses.insert(index, pool.auxiliary_addresses.clone());
+        }
         if !pool.ip_range.is_empty() {
             address_range(&pool.ip_range).ok_or_else(|| {
                 format!("invalid IP range {}: expected one such as 10.9.0.0/25", pool.ip_range)

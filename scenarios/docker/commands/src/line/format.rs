@@ -1,7 +1,10 @@
 //! `--format`: templates are checked when the file is read, so that a mistake is reported before the run.
 use sim_core::client::format_fields;
 use sim_core::model::DockerCommand;
-use sim_core::model::command::{ContainerCommand, FileCommand, InspectFormat, ListFormat, NetworkCommand, NodeCommand, ServiceCommand, StackCommand, Template, TemplateError, FieldUse};
+use sim_core::model::command::{
+    ContainerCommand, FieldUse, FileCommand, InspectFormat, ListFormat, NetworkCommand, NodeCommand,
+    ServiceCommand, StackCommand, Template, TemplateError,
+};
 
 use super::CommandError;
 
@@ -53,11 +56,14 @@ pub(super) fn check_template(
 ) -> Result<(), CommandError> {
     for (path, usage) in template.fields() {
         if usage == FieldUse::Printed && path.names.is_empty() {
-            let error = CommandError::value(FLAG, &path.to_string(), "the whole object has no plain text").of_simulator();
+            let error = CommandError::value(FLAG, &path.to_string(), "the whole object has no plain text")
+                .of_simulator();
             return Err(error.suggesting("{{json .}}"));
         }
         if usage == FieldUse::Iterated && is_list {
-            let error = CommandError::value(FLAG, &path.to_string(), "this command prints plain texts, not lists").of_simulator();
+            let error =
+                CommandError::value(FLAG, &path.to_string(), "this command prints plain texts, not lists")
+                    .of_simulator();
             return Err(error.suggesting(&format!("{{{{{path}}}}}")));
         }
 

@@ -5,7 +5,7 @@ use sim_core::model::command::{ContainerCommand, Listing, LogOptions};
 use sim_core::model::{ContainerAction, DockerCommand, EndSignal};
 
 use super::listing::ContainerFlags;
-use super::log_time::{LogTime, self};
+use super::log_time::{self, LogTime};
 use super::run::{InspectArgs, StandaloneArgs};
 use super::values::{Refused, refused};
 use super::{CommandError, Surroundings};

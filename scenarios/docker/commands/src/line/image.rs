@@ -1,9 +1,9 @@
 //! `docker image ...`. Images have names and ids, and no contents: `build` reads no file.
 use clap::{Args, Subcommand};
-use sim_core::model::standalone::{ImageCommand, Inspected, LocalCommand};
 use sim_core::client::local::image_fields;
 use sim_core::model::command::Listing;
 use sim_core::model::image::ImageReference;
+use sim_core::model::standalone::{ImageCommand, Inspected, LocalCommand};
 
 use super::run::InspectArgs;
 use super::values::{Refused, refused};

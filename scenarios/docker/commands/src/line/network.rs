@@ -2,8 +2,8 @@
 use std::net::{IpAddr, Ipv4Addr};
 
 use clap::Subcommand;
-use sim_core::model::standalone::{BridgeSpec, LocalCommand, NetworkRequest};
 use sim_core::model::command::{Listing, NetworkCommand};
+use sim_core::model::standalone::{BridgeSpec, LocalCommand, NetworkRequest};
 use sim_core::model::{Annotations, DockerCommand, NetworkSpec, Subnet, SubnetSpec};
 
 use super::listing::ContainerFlags;

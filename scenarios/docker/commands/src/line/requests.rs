@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use docker_api::{ContainerCreateRequest, EndpointConfig, NetworkConnectRequest};
 use sim_core::kernel::SortIndirect;
-use sim_core::model::standalone::{BridgeSpec, HostPort, LocalCommand, NetworkRequest, StandaloneSpec};
 use sim_core::model::spec::{ContainerOptions, HealthConfig, Mount};
+use sim_core::model::standalone::{BridgeSpec, HostPort, LocalCommand, NetworkRequest, StandaloneSpec};
 use sim_core::model::{ContainerSpec, HostId, Subnet, SubnetSpec, TaskSpec};
 
 use super::run::{host_ports, link, publish_all, restart, tmpfs, volume};

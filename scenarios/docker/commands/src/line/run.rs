@@ -5,8 +5,10 @@ use std::sync::Arc;
 
 use clap::{Args, Subcommand};
 use sim_core::client::programs::usual_ports;
-use sim_core::model::standalone::{ContainerRestart, HostPort, Inspected, LocalCommand, NetworkRequest, StandaloneSpec};
 use sim_core::model::spec::{ContainerOptions, DnsConfig, Mount, MountKind, MountOptions};
+use sim_core::model::standalone::{
+    ContainerRestart, HostPort, Inspected, LocalCommand, NetworkRequest, StandaloneSpec,
+};
 use sim_core::model::{ContainerSpec, PortConfig, TaskSpec};
 
 use super::flags::HealthFlags;

@@ -131,12 +131,19 @@ impl SwarmArgs {
                 networking,
                 settings,
             } => {
-                networking.check(force_new_cluster)?;
+                let networking = networking.into_networking(force_new_cluster)?;
                 let advertise = advertised(advertise_addr)?;
                 let change = settings.into_change();
                 let listen = own_addresses.listen(find_host)?;
-                let networking = networking.into_networking();
- SwarmCommand::Init { advertise, listen, availability, force_new_cluster, change, networking, settings: None }
+                SwarmCommand::Init {
+                    advertise,
+                    listen,
+                    availability,
+                    force_new_cluster,
+                    change,
+                    networking,
+                    settings: None,
+                }
             }
             SwarmArgs::Join { token, advertise_addr, own_addresses, availability, remote } => {
                 let advertise = advertised(advertise_addr)?;

@@ -1,5 +1,4 @@
-//! The flags of `docker swarm init` for overlay networks. The released command has no fields for them, so they are read
-//! from its line separately.
+//! The flags of `docker swarm init` for overlay networks.
 use clap::{Args, FromArgMatches};
 use sim_core::model::Subnet;
 use sim_core::model::command::{DockerCommand, SwarmCommand};
@@ -22,10 +21,21 @@ pub(super) struct NetworkingFlags {
 }
 
 impl NetworkingFlags {
-    /// Refuses what docker's client accepts and the simulator does not.
-    pub(super) fn check(self, force_new_cluster: bool) -> Result<(), CommandError> {
+    /// The networking that the flags ask for; none for the default. Refuses what docker's client accepts and the
+    /// simulator does not.
+    pub(super) fn into_networking(
+        self,
+        force_new_cluster: bool,
+    ) -> Result<Option<SwarmNetworking>, CommandError> {
         limits::ADDRESS_POOLS.check(self.default_addr_pool.len() as u64)?;
-        if force_new_cluster && self.into_networking().is_some() {
+
+        let mut networking = SwarmNetworking::DEFAULT;
+        networking.data_path_port = self.data_path_port.filter(|port| *port != 0);
+        networking.pools = self.default_addr_pool;
+        networking.subnet_bits = self.default_addr_pool_mask_length.filter(|bits| *bits != 0);
+        let is_default = networking == SwarmNetworking::DEFAULT;
+
+        if force_new_cluster && !is_default {
             let error = CommandError::usage(
                 "`--force-new-cluster` with another data path port or address pool is not simulated",
             );
@@ -34,19 +44,9 @@ impl NetworkingFlags {
                 "leave these flags out to keep those of the swarm; to change them, create a new swarm",
             ));
         }
-        Ok(())
-    }
-
-    /// Zero stands for the default.
-    pub(super) fn into_networking(self) -> Option<SwarmNetworking> {
-        let mut networking = SwarmNetworking::DEFAULT;
-        networking.data_path_port = self.data_path_port.filter(|port| *port != 0);
-        networking.pools = self.default_addr_pool;
-        networking.subnet_bits = self.default_addr_pool_mask_length.filter(|bits| *bits != 0);
-        (networking != SwarmNetworking::DEFAULT).then_some(networking)
+        Ok((!is_default).then_some(networking))
     }
 }
-
 
 /// A range of addresses in CIDR notation, such as `10.20.0.0/16`, from which a swarm can cut subnets.
 #[must_use]

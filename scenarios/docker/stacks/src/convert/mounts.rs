@@ -1,8 +1,8 @@
 //! Mounts of a service: volumes carry how to create them, because the client never creates any.
 use super::{Converter, Problem};
-use crate::api;
 use crate::compose::Mount;
 use crate::error::ErrorKind;
+use docker_api as api;
 
 impl Converter<'_> {
     pub(super) fn mount(&self, mount: &Mount) -> Result<api::Mount, Problem> {
@@ -45,8 +45,11 @@ impl Converter<'_> {
             target: target.clone(),
             read_only: *read_only,
             consistency: consistency.clone(),
-            bind_options: propagation.map(|propagation| api::BindOptions { propagation }),
-            tmpfs_options: tmpfs.as_ref().map(|tmpfs| api::TmpfsOptions { size_bytes: tmpfs.size }),
+            bind_options: propagation
+                .map(|propagation| api::BindOptions { propagation, ..api::BindOptions::default() }),
+            tmpfs_options: tmpfs
+                .as_ref()
+                .map(|tmpfs| api::TmpfsOptions { size_bytes: tmpfs.size, ..api::TmpfsOptions::default() }),
             ..api::Mount::default()
         };
         match kind.as_str() {

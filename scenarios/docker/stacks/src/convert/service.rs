@@ -2,16 +2,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Converter, IMAGE_LABEL, Problem, is_built_in};
-use crate::api::{
+use crate::compose::{self, Deploy, FileObject, FileReference, Service};
+use crate::error::ErrorKind;
+use crate::{image, units};
+use docker_api::{
     ConfigReference, ContainerSpec, CredentialSpec, DiscreteResource, DnsConfig, Driver, EndpointSpec,
     FileTarget, GenericResource, Global, GlobalJob, Healthcheck, NetworkAttachment, Placement,
     PlacementPreference, PortConfig, Privileges, Replicated, ReplicatedJob, ResourceRequirements, Resources,
     RestartPolicy, RuntimeTarget, SecretReference, ServiceMode, ServiceSpec, SpreadOver, TaskSpec, Ulimit,
     UpdateConfig,
 };
-use crate::compose::{self, Deploy, FileObject, FileReference, Service};
-use crate::error::ErrorKind;
-use crate::{image, units};
 
 impl Converter<'_> {
     pub(super) fn service(&self, name: &str, service: &Service) -> Result<ServiceSpec, Problem> {
@@ -58,6 +58,7 @@ impl Converter<'_> {
             capability_add,
             capability_drop,
             ulimits: service.ulimits.iter().map(|(name, limit)| ulimit(name, *limit)).collect(),
+            ..ContainerSpec::default()
         };
         let log_driver = service.logging.as_ref().map(|logging| Driver {
             name: logging.driver.clone(),
@@ -266,7 +267,7 @@ fn resources(resources: &compose::Resources) -> Result<ResourceRequirements, Pro
     let generic = |resource: &compose::GenericResource| {
         let discrete = resource.discrete_resource_spec.clone();
         let discrete = discrete.map(|amount| DiscreteResource { kind: amount.kind, value: amount.value });
-        GenericResource { discrete_resource_spec: discrete }
+        GenericResource { discrete_resource_spec: discrete, ..GenericResource::default() }
     };
     let reservations = |reservations: &compose::Reservations| -> Result<Resources, Problem> {
         Ok(Resources {
@@ -279,6 +280,7 @@ fn resources(resources: &compose::Resources) -> Result<ResourceRequirements, Pro
     Ok(ResourceRequirements {
         limits: resources.limits.as_ref().map(limits).transpose()?,
         reservations: resources.reservations.as_ref().map(reservations).transpose()?,
+        ..ResourceRequirements::default()
     })
 }
 
@@ -364,6 +366,7 @@ fn endpoint_spec(mode: &str, ports: &[compose::Port]) -> EndpointSpec {
         target_port: port.target,
         published_port: port.published,
         publish_mode: port.mode.clone(),
+        ..PortConfig::default()
     };
     let mut ports: Vec<PortConfig> = ports.iter().map(port).collect();
     ports.sort_by_key(|port| port.published_port);

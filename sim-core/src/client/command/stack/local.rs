@@ -6,7 +6,7 @@ use crate::client::EngineError;
 use crate::client::plan::Ask;
 use crate::model::NetworkSpec;
 use crate::model::command::{DockerCommand, STACK_LABEL, StackCommand};
-use crate::model::details::{DockerError, ErrorKind, ErrorReason, ObjectChange, ObjectKind};
+use crate::model::details::{Action, DockerError, ErrorKind, ErrorReason, ObjectChange, ObjectKind};
 use crate::model::standalone::{Bridge, BridgeSpec, LocalCommand};
 use crate::protocol::{ApiWrite, EngineRequest, HostRequest, LocalAnswer};
 

@@ -17,9 +17,14 @@ use std::sync::Arc;
 use super::world::DispatcherWorld;
 use crate::kernel::{SimDuration, SimTime};
 use crate::manager::dispatcher::{HeartbeatAtStart, HeartbeatPeriods, SessionAtStart};
-use crate::model::{Setup, Availability, Cluster, ClusterId, ClusterSpec, HostId, Node, NodeDescription, NodeId, NodeRole, NodeSpec, NodeState, NodeStatus, Task, TaskId, TaskSpec, TaskState, TaskStatus, ZoneId};
-use crate::model::setup::{HostSetup, Setup};
-use crate::protocol::{CallId, Component, DispatcherRequest, MemberList, ReplyTo, Request, SessionId, StatusUpdate};
+use crate::model::setup::HostSetup;
+use crate::model::{
+    Availability, Cluster, ClusterId, ClusterSpec, HostId, Node, NodeDescription, NodeId, NodeRole, NodeSpec,
+    NodeState, NodeStatus, Setup, Task, TaskId, TaskSpec, TaskState, TaskStatus, ZoneId,
+};
+use crate::protocol::{
+    CallId, Component, DispatcherRequest, MemberList, ReplyTo, Request, SessionId, StatusUpdate,
+};
 use crate::store::{StoreError, Transaction};
 use crate::text_test::{Command, values};
 

@@ -6,8 +6,11 @@ use crate::kernel::{SimDuration, SimTime, SortedMap};
 use crate::manager::dispatcher::{Dispatcher, HeartbeatPeriods};
 use crate::manager::loops::{LeaderLoops, WriteError};
 use crate::manager::tie_breaker::TieBreaker;
-use crate::model::{Setup, Fact, FactId, FactRecord, HostId, Loss, NodeId, SessionEvent, TaskId};
-use crate::protocol::{Assignment, CallError, CallId, CallResult, Component, Effects, Event, Generations, LogId, MemberList, ReplyTo, Request, Response, RpcMessage, StreamItem, Timer};
+use crate::model::{Fact, FactId, FactRecord, HostId, Loss, NodeId, SessionEvent, Setup, TaskId};
+use crate::protocol::{
+    Assignment, CallError, CallId, CallResult, Component, Effects, Event, Generations, LogId, MemberList,
+    ReplyTo, Request, Response, RpcMessage, StreamItem, Timer,
+};
 use crate::store::{ChangeSet, Delta, ObjectChange, Store, StoreError, Transaction};
 
 /// The host whose manager leads.

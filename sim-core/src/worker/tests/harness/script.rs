@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use super::words::{behaviour, changed_task, failure, host, hosts, image, span, task_id};
 use super::{AgentHarness, agent};
-use crate::model::{Setup, Fact, FactId, Task};
-use crate::model::setup::{Images, Setup};
+use crate::model::setup::Images;
+use crate::model::{Fact, FactId, Setup, Task};
 use crate::protocol::Assignment;
 use crate::text_test::{Command, check, split_words};
 

@@ -1,9 +1,9 @@
 //! At which moments `swarm-sim storm FILE` has tried faults, and at which it has not.
 use reports::counted;
 use reports::phrases::joined;
-use storms::around::{PointCoverage, Report, Share, Window, exact_seconds};
 use serde_json::{Value, json};
 use sim_core::kernel::SimTime;
+use storms::around::{PointCoverage, Report, Share, Window, exact_seconds};
 
 /// Sentences on the moments of single faults, and on the crash points.
 pub(super) fn sentences(report: &Report) -> Vec<String> {

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use scenarios::cluster::{Cluster, secs};
 use dumps::{Dump, DumpFile, Values};
+use scenarios::cluster::{Cluster, secs};
 use scenarios::{Scenario, ScenarioOptions, is_stack_file, shell};
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::{TaskId, TaskState};

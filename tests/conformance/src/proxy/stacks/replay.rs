@@ -6,7 +6,7 @@ use docker_commands::{CommandError, CommandProblem, Surroundings, parse_command}
 use scenarios::cluster::{Cluster, CommandFailure, CommandOutput, SimDuration, SimTime, millis, secs};
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Value, json};
-use sim_core::model::{HostId, TaskId, DockerCommand};
+use sim_core::model::{DockerCommand, HostId, TaskId};
 use sim_core::record::Keep;
 use stacks::{Client, FileError};
 

@@ -13,7 +13,7 @@ use crate::audit::model::{Model, Service};
 use crate::audit::seeds::{SEEDS_MAX, SEEDS_MIN};
 use crate::audit::trial::{RATE, REQUEST_TIMEOUT};
 use crate::audit::{Trials, broken};
-use crate::inputs::{NODES_WITH_REQUESTS, shown};
+use from_stack::inputs::{NODES_WITH_REQUESTS, shown};
 
 /// The most unknown values that the caveats name.
 const UNKNOWN_MAX: usize = 4;

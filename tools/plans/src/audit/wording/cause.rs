@@ -16,9 +16,9 @@ use crate::audit::harm::{Case, Cause, Length, Proof};
 use crate::audit::model::Service;
 use crate::audit::rows::Family;
 use crate::audit::seeds::Frequency;
-use crate::specs::has_check;
-use crate::trial::Cause as RequestCause;
-use crate::words::{distinct, grouped, list, memory, obstacle_name, span, time_spent};
+use from_stack::specs::has_check;
+use from_stack::trial::Cause as RequestCause;
+use from_stack::words::{distinct, grouped, list, memory, obstacle_name, span, time_spent};
 
 /// By how many seconds requests may fail for longer than a service is down, before that is worth a sentence.
 const FAILING_MARGIN: u64 = 3;

@@ -15,8 +15,8 @@ use crate::audit::repair_settings::RepairSetting;
 use crate::audit::room::Shortage;
 use crate::audit::rows::Family;
 use crate::fixes::untried_repair;
-use crate::inputs::data_nodes::CHECK_COPIES;
-use crate::words::{distinct, list};
+use from_stack::inputs::data_nodes::CHECK_COPIES;
+use from_stack::words::{distinct, list};
 
 const NONE_KNOWN: &str = "No safe fix is known.";
 

@@ -13,8 +13,8 @@ use super::Year;
 use crate::audit::trial::hosts_of;
 use crate::audit::{Audit, Risk, RiskCase, audit_of};
 use crate::findings::risks;
-use crate::trial::in_parallel;
-use crate::words::list;
+use from_stack::trial::in_parallel;
+use from_stack::words::list;
 
 /// The most fixes with which the year is run again. One is tried even beyond the budget.
 const RUNS_MAX: u64 = 3;

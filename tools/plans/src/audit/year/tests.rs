@@ -17,7 +17,7 @@ use stacks::{Client, StackFile};
 use super::*;
 use crate::audit::{AuditedStack, audit_of};
 use crate::findings::Level;
-use crate::trial::in_parallel;
+use from_stack::trial::in_parallel;
 
 const HOUR: u64 = 3_600;
 

@@ -8,7 +8,6 @@ use reports::locale::Locale;
 use scenarios::Cluster;
 use advice::evidence::Evidence;
 use advice::repairs::repairs_for;
-use dumps::DumpedNode;
 use dumps::secrets::Secret;
 use dumps::history::ServiceHistory;
 use sim_core::model::obstacle::PlacementFilter;
@@ -16,13 +15,14 @@ use sim_core::kernel::SortedSet;
 use sim_core::model::HostId;
 use sim_core::model::constraint::{self, Constraint, Operator};
 use sim_core::model::spec::Mount;
+use docker_api::Node;
 
 use super::nodes::successor;
 use super::{filters, labels};
 use crate::doctor::case::Case;
 use crate::doctor::draft::{Candidate, Draft};
 use crate::doctor::{copy, settings};
-use crate::words::{distinct, list};
+use from_stack::words::{distinct, list};
 
 /// The names that images and nodes have for the same architecture.
 const ARCHITECTURES: [(&str, &str); 2] = [("amd64", "x86_64"), ("arm64", "aarch64")];
@@ -50,7 +50,7 @@ pub(super) fn written<'a>(service: &ServiceHistory<'a>) -> &'a [String] {
 pub(super) fn allowed_nodes<'a>(
     case: &Case<'a>,
     service: &ServiceHistory<'_>,
-) -> impl Iterator<Item = &'a DumpedNode> {
+) -> impl Iterator<Item = &'a Node> {
     let nodes = case.dump.nodes.iter();
     nodes
         .filter(|node| case.allows(service.name(), &node.id) == Some(true) && successor(case, node).is_none())

@@ -3,7 +3,7 @@ use crate::doctor::Topic;
 use crate::doctor::case::Case;
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::findings::Level;
-use crate::words::{grouped, list};
+use from_stack::words::{grouped, list};
 
 pub(super) const FEWER: Kind = Kind {
     code: "tasks-missing",

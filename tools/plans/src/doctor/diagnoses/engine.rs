@@ -5,7 +5,7 @@ use super::{certificates, messages};
 use crate::doctor::Topic;
 use crate::doctor::case::Case;
 use crate::doctor::draft::{Advice, Draft, Kind};
-use crate::words::quoted;
+use from_stack::words::quoted;
 
 pub(super) const LOCKED: Kind = Kind {
     code: "locked",

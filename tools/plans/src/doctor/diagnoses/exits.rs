@@ -15,8 +15,8 @@ use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::group::Group;
 use crate::doctor::{Cause, Topic, settings};
 use crate::findings::Level;
-use crate::specs::memory_limit;
-use crate::words::{age, list, memory};
+use from_stack::specs::memory_limit;
+use from_stack::words::{age, list, memory};
 
 pub(super) const EXIT: Kind = Kind {
     code: "program-exits",

@@ -1,6 +1,6 @@
 //! The filters of the scheduler, and what gets a task past each.
 use scenarios::Cluster;
-use advice::keeps_data;
+use scenarios::profile::keeps_data;
 use dumps::errors::ErrorClass;
 use dumps::history::{ServiceHistory, TaskRecord, is_away};
 use sim_core::model::setup::by_image::image_key;
@@ -14,8 +14,9 @@ use crate::doctor::commands::words;
 use crate::doctor::draft::{Advice, Candidate, Draft, Kind};
 use crate::doctor::group::{Group, image};
 use crate::doctor::{Topic, settings};
-use crate::specs::starts_first;
-use crate::words::{distinct, list};
+use from_stack::specs::starts_first;
+use from_stack::words::{distinct, list};
+use dumps::objects::is_active;
 
 pub(super) const UNAVAILABLE: Kind = Kind {
     code: "no-node-available",
@@ -304,7 +305,7 @@ fn port_holders(cluster: &Cluster, host: HostId, wanted_ports: &[PortConfig]) ->
 
 /// The repair that lets the node with this ID take tasks again: bring it back, set it to `active`, or both.
 pub(super) fn activation(case: &Case<'_>, node: &str) -> Candidate {
-    if case.node(node).is_some_and(|dumped| dumped.spec.availability == "active") {
+    if case.node(node).is_some_and(is_active) {
         let back = Candidate::new(format!("Bring {} back.", case.hostname(node)), []);
         return Candidate {
             returning: vec![node.to_owned()],

@@ -7,7 +7,7 @@ use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::group::Group;
 use crate::doctor::{Cause, Topic, shell};
 use crate::findings::Level;
-use crate::words::list;
+use from_stack::words::list;
 
 pub(super) const DISK: Kind = Kind {
     code: "disk-full",

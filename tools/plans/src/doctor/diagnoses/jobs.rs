@@ -5,7 +5,7 @@ use sim_core::model::HostId;
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::group::Group;
 use crate::doctor::{Repair, Topic};
-use crate::words::{distinct, list};
+use from_stack::words::{distinct, list};
 
 pub(super) const STRANDED: Kind = Kind {
     code: "job-stranded",

@@ -1,10 +1,10 @@
 //! The repair that gives a node the labels that constraints ask for.
 use scenarios::Cluster;
-use dumps::DumpedNode;
 use dumps::history::{ServiceHistory, is_away};
 use sim_core::kernel::SortedSet;
 use sim_core::model::Node;
 use sim_core::model::constraint::{Constraint, Operator, label_name};
+use dumps::objects::is_active;
 
 use super::nodes::successor;
 use crate::doctor::case::Case;
@@ -15,15 +15,15 @@ use crate::doctor::draft::Candidate;
 pub(super) fn nodes<'n>(
     case: &'n Case<'_>,
     cluster: &'n Cluster,
-) -> impl Iterator<Item = (&'n DumpedNode, &'n Node)> {
+) -> impl Iterator<Item = (&'n docker_api::Node, &'n Node)> {
     cluster.store().into_iter().flat_map(|store| store.nodes()).filter_map(|node| {
         let dumped = case.node(case.copy.as_ref()?.nodes.get(&node.host)?)?;
         successor(case, dumped).is_none().then_some((dumped, &**node))
     })
 }
 
-pub(super) fn is_available(node: &DumpedNode) -> bool {
-    !is_away(node) && node.spec.availability == "active"
+pub(super) fn is_available(node: &docker_api::Node) -> bool {
+    !is_away(node) && is_active(node)
 }
 
 /// Labels the host that has the data of these services, or has met their constraints before. Without such a host, the user
@@ -39,7 +39,7 @@ pub(super) fn candidate<'a>(
         data_nodes.is_empty() && services.iter().any(|service| case.local_mount(service).is_some());
     let meant = if data_nodes.is_empty() { earlier_nodes(case, services[0]) } else { data_nodes.clone() };
     let meant: SortedSet<String> = meant.iter().map(|node| case.hostname(node)).collect();
-    let is_meant = |node: &DumpedNode| meant.contains(&node.description.hostname);
+    let is_meant = |node: &docker_api::Node| meant.contains(&node.description.hostname);
     let (node, labels) = nodes(case, cluster)
         .filter_map(|(dumped, node)| Some((dumped, missing_labels(constraints, node)?)))
         .min_by_key(|(node, labels)| {

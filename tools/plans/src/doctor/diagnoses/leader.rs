@@ -4,11 +4,10 @@ use scenarios::cluster::secs;
 use dumps::errors::ErrorClass;
 
 use crate::doctor::case::Case;
-use crate::doctor::copy;
+use crate::doctor::{copy, Cause, Repair, Topic};
 use crate::doctor::draft::{Advice, Draft, Kind};
-use crate::doctor::{Cause, Repair, Topic};
 use crate::findings::Level;
-use crate::words::{quoted, span};
+use from_stack::words::{quoted, span};
 
 pub(super) const KIND: Kind = Kind {
     code: "no-leader",

@@ -7,7 +7,7 @@ use crate::doctor::Topic;
 use crate::doctor::case::Case;
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::group::image;
-use crate::words::{distinct, list};
+use from_stack::words::{distinct, list};
 
 pub(super) const KIND: Kind = Kind {
     code: "old-tasks-run",

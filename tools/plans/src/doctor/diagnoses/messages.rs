@@ -9,7 +9,7 @@ use crate::doctor::Topic;
 use crate::doctor::case::{Case, capitalized};
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::findings::Level;
-use crate::words::quoted;
+use from_stack::words::quoted;
 
 pub(super) const RAFT_LOG: Kind = Kind {
     code: "raft-log-damaged",

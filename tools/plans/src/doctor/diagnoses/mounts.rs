@@ -5,7 +5,8 @@ use dumps::history::{TaskRecord, is_away};
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::group::Group;
 use crate::doctor::{Cause, Topic, shell};
-use crate::words::list_with;
+use from_stack::words::list_with;
+use dumps::objects::is_active;
 
 pub(super) const BIND: Kind = Kind {
     code: "bind-source-missing",
@@ -70,7 +71,7 @@ pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
     let service = group.service().name();
     let untried = case.dump.nodes.iter().filter(|node| {
         // Managers are drained for good, and a row about a task that has run names its node.
-        (is_away(node) || node.spec.availability != "active" && !node.is_manager())
+        (is_away(node) || !is_active(node) && !node.is_manager())
             && group.replica().writers().next().is_none()
             && case.allows(service, &node.id) == Some(true)
     });

@@ -14,7 +14,7 @@ use super::nodes::successor;
 use crate::doctor::case::Case;
 use crate::doctor::copy;
 use crate::doctor::group::Member;
-use crate::trial::free_memory;
+use from_stack::trial::free_memory;
 
 pub(super) struct Nearest {
     pub(super) task: Arc<Task>,

@@ -2,12 +2,12 @@
 use std::net::IpAddr;
 
 use reports::plural;
-use dumps::DumpedNode;
 use dumps::errors::ErrorClass;
 use dumps::history::{ServiceHistory, is_away};
 use sim_core::kernel::SortIndirect;
 use sim_core::model::obstacle::ObstacleKind;
 use sim_core::model::TaskState;
+use docker_api::Node;
 
 use super::{leader, quorum};
 use crate::doctor::case::{Case, capitalized};
@@ -15,7 +15,9 @@ use crate::doctor::commands::words;
 use crate::doctor::draft::{Advice, Candidate, Draft, Kind, Support};
 use crate::doctor::{Cause, Topic, shell};
 use crate::findings::Level;
-use crate::words::{age, grouped, list, quoted};
+use from_stack::words::{age, grouped, list, quoted};
+use dumps::objects::availability;
+use sim_core::model::Availability;
 
 pub(super) const KIND: Kind = Kind {
     code: "node-down",
@@ -45,12 +47,12 @@ pub(super) const STALE: Kind = Kind {
     advice: Advice::Text("Give the new node the labels of the old one, and remove the old entry by its ID."),
 };
 
-fn is_unreachable(node: &DumpedNode) -> bool {
+fn is_unreachable(node: &Node) -> bool {
     node.manager_status.as_ref().is_some_and(|status| status.reachability == "unreachable")
 }
 
 /// The Ready node that has taken the place of one that is away.
-pub(crate) fn successor<'a>(case: &Case<'a>, old: &DumpedNode) -> Option<&'a DumpedNode> {
+pub(crate) fn successor<'a>(case: &Case<'a>, old: &Node) -> Option<&'a Node> {
     let mut namesakes =
         case.dump.nodes.iter().filter(|node| {
             node.description.hostname == old.description.hostname && node.status.state == "ready"
@@ -71,7 +73,7 @@ pub(super) fn find<'a>(case: &Case<'a>, waiting: &[&ServiceHistory<'a>]) -> Vec<
 }
 
 /// One row for all `lost` nodes, with the checks for the first. None if there are none.
-fn of_lost<'a>(case: &Case<'a>, lost: &[&DumpedNode], waiting: &[&ServiceHistory<'a>]) -> Option<Draft> {
+fn of_lost<'a>(case: &Case<'a>, lost: &[&Node], waiting: &[&ServiceHistory<'a>]) -> Option<Draft> {
     let first = lost.first()?;
     let leader =
         case.dump.nodes.iter().find(|node| node.manager_status.as_ref().is_some_and(|status| status.leader));
@@ -112,7 +114,7 @@ fn of_lost<'a>(case: &Case<'a>, lost: &[&DumpedNode], waiting: &[&ServiceHistory
             Some(if are_global { ObstacleKind::NodeUnavailable } else { ObstacleKind::NoSuitableNode });
         draft.row.services = waiting.iter().map(|service| service.name().to_owned()).collect();
     } else if lost.iter().all(|node| {
-        !is_unreachable(node) && (node.spec.availability == "drain" || node.status.state != "down")
+        !is_unreachable(node) && (availability(node) == Some(Availability::Drain) || node.status.state != "down")
     }) {
         draft.row.level = Level::Warning;
     }
@@ -134,15 +136,15 @@ fn of_lost<'a>(case: &Case<'a>, lost: &[&DumpedNode], waiting: &[&ServiceHistory
 }
 
 /// True if the engine that was asked still gossips with a node, whose engine therefore runs.
-fn gossips(case: &Case<'_>, node: &DumpedNode) -> bool {
-    let has_address = |other: &&DumpedNode| other.status.addr == node.status.addr;
+fn gossips(case: &Case<'_>, node: &Node) -> bool {
+    let has_address = |other: &&Node| other.status.addr == node.status.addr;
     let mut peers = case.engine.peers.values().flatten();
     case.dump.nodes.iter().filter(has_address).count() == 1
         && peers.any(|peer| peer.to_string() == node.status.addr)
 }
 
 /// Orders the causes of [`KIND`] by what the dump shows of a node, and adds those that only a manager can have.
-fn weigh_causes(case: &Case<'_>, node: &DumpedNode, draft: &mut Draft) {
+fn weigh_causes(case: &Case<'_>, node: &Node, draft: &mut Draft) {
     let name = case.hostname(&node.id);
     if node.status.state != "ready" {
         let in_gossip = gossips(case, node)
@@ -189,7 +191,7 @@ fn weigh_causes(case: &Case<'_>, node: &DumpedNode, draft: &mut Draft) {
 }
 
 /// The row for the old entry of a host that has joined again, with the commands that remove it.
-fn of_stale(case: &Case<'_>, node: &DumpedNode) -> Draft {
+fn of_stale(case: &Case<'_>, node: &Node) -> Draft {
     let mut draft = STALE.draft(&vec![("node", case.hostname(&node.id))]);
     draft.row.level = Level::Warning;
     draft.row.evidence = vec![evidence(case, node)];
@@ -208,7 +210,7 @@ fn of_stale(case: &Case<'_>, node: &DumpedNode) -> Draft {
 }
 
 /// Turns a row into a problem of the quorum if its node is an unreachable manager and no other can be spared.
-fn add_quorum(case: &Case<'_>, node: &DumpedNode, draft: &mut Draft) {
+fn add_quorum(case: &Case<'_>, node: &Node, draft: &mut Draft) {
     if let Some((reachable, managers)) = quorum::without_margin(case).filter(|_| quorum::is_lost(case, node))
     {
         let has_quorum = reachable > managers / 2;
@@ -231,7 +233,7 @@ fn add_quorum(case: &Case<'_>, node: &DumpedNode, draft: &mut Draft) {
     }
 }
 
-fn state(node: &DumpedNode) -> String {
+fn state(node: &Node) -> String {
     match (is_unreachable(node), capitalized(&node.status.state)) {
         (true, _) if node.status.state == "ready" => "Unreachable as a manager".to_owned(),
         (true, state) => state + " and Unreachable",
@@ -240,7 +242,7 @@ fn state(node: &DumpedNode) -> String {
 }
 
 /// Where to reach a node: its advertised address as a manager, or the address that the managers see, or its hostname.
-fn address(node: &DumpedNode) -> String {
+fn address(node: &Node) -> String {
     let advertised = node.manager_status.as_ref().and_then(|status| Some(status.addr.rsplit_once(':')?.0));
     advertised
         .into_iter()
@@ -251,7 +253,7 @@ fn address(node: &DumpedNode) -> String {
 }
 
 /// The state of a node in one line, and for how long it has been away, which the replacements of its tasks show.
-fn evidence(case: &Case<'_>, node: &DumpedNode) -> String {
+fn evidence(case: &Case<'_>, node: &Node) -> String {
     let pairs = case
         .services
         .iter()

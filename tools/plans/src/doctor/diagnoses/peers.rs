@@ -1,11 +1,11 @@
 //! Nodes that are Ready, but with which the engine does not gossip.
-use dumps::DumpedNode;
 use sim_core::kernel::SortIndirect;
+use docker_api::Node;
 
 use crate::doctor::Topic;
 use crate::doctor::case::Case;
 use crate::doctor::draft::{Advice, Draft, Kind};
-use crate::words::list;
+use from_stack::words::list;
 
 pub(super) const KIND: Kind = Kind {
     code: "peers-missing",
@@ -29,7 +29,7 @@ pub(super) const KIND: Kind = Kind {
 pub(super) fn find(case: &Case<'_>) -> Option<Draft> {
     let ingress = case.dump.networks.iter().find(|network| network.ingress)?;
     let peers: Vec<String> = case.engine.peers.get(&ingress.id)?.iter().map(ToString::to_string).collect();
-    let is_up = |node: &&DumpedNode| {
+    let is_up = |node: &&Node| {
         node.status.state == "ready"
             && node.manager_status.as_ref().is_none_or(|status| status.reachability != "unreachable")
     };

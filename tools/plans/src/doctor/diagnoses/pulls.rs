@@ -7,7 +7,7 @@ use crate::doctor::case::Case;
 use crate::doctor::draft::{Advice, Candidate, Draft, Kind, Support};
 use crate::doctor::group::{Group, image, registry};
 use crate::doctor::{Topic, shell};
-use crate::words::{list, quoted};
+use from_stack::words::{list, quoted};
 
 pub(super) const NOT_FOUND: Kind = Kind {
     code: "image-not-found",

@@ -1,5 +1,6 @@
 //! One more loss would end the quorum. A single manager is taken to be meant.
-use dumps::DumpedNode;
+
+use docker_api::Node;
 
 use crate::doctor::Topic;
 use crate::doctor::case::Case;
@@ -19,7 +20,7 @@ pub(super) const KIND: Kind = Kind {
 };
 
 /// True for a manager that does not vote. One that has left with `--force` and joined again is still listed as Reachable.
-pub(super) fn is_lost(case: &Case<'_>, node: &DumpedNode) -> bool {
+pub(super) fn is_lost(case: &Case<'_>, node: &Node) -> bool {
     let status = node.manager_status.as_ref();
     status
         .is_some_and(|status| status.reachability == "unreachable" || super::successor(case, node).is_some())

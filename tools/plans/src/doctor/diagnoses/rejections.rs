@@ -3,6 +3,7 @@ use dumps::errors::ErrorClass;
 use dumps::history::{ServiceHistory, TaskRecord};
 use sim_core::record::restart_loops::LOOP_LENGTH_MIN;
 use sim_core::kernel::SortedMap;
+use dumps::objects::is_active;
 
 use super::{kinds, updates};
 use crate::doctor::case::Case;
@@ -47,7 +48,7 @@ fn may_recur(case: &Case<'_>, service: &ServiceHistory<'_>, end: &TaskRecord<'_>
     };
     !node.is_empty()
         && !end.is_on_lost_node
-        && case.node(node).is_none_or(|dumped| dumped.spec.availability == "active")
+        && case.node(node).is_none_or(is_active)
         && case.allows(service.name(), node) != Some(false)
         && (end.class() != Some(ErrorClass::DiskFull) || case.full_disk(node).is_none())
         && !service.tasks().any(has_started_since)

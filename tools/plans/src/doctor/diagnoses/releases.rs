@@ -5,7 +5,7 @@ use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::findings::Level;
 use crate::findings::known_versions::{self, KnownProblem};
 use crate::findings::versions::printable_image;
-use crate::words::{distinct, list};
+use from_stack::words::{distinct, list};
 
 pub(super) const ENGINE: Kind = Kind {
     code: "engine-version",

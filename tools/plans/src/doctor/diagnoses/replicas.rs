@@ -11,17 +11,16 @@ use sim_core::model::TaskState;
 
 use super::kinds::{add_other_reasons, of_error};
 use super::nearest::{self, Nearest};
-use super::{
-    constraints, exits, filters, hosts, jobs, mounts, ports, pulls, restarts, rollback, ruled_out, starts,
-    stuck, subnets, updates,
-};
+use super::{constraints, exits, filters, hosts, jobs, mounts, ports, pulls, restarts, rollback, ruled_out, starts, stuck, subnets, updates};
 use crate::doctor::case::{Case, DAY, wanted};
 use crate::doctor::commands::words;
 use crate::doctor::draft::{Draft, Kind};
 use crate::doctor::group::{Group, Member, image, registry};
 use crate::doctor::{Cause, whole_errors};
 use crate::findings::Level;
-use crate::words::list;
+use from_stack::words::list;
+use dumps::objects::{is_active, availability};
+use sim_core::model::Availability;
 
 /// A command that ends with code 0 and comes back less often is taken to do periodic work.
 const PERIOD_MIN: Duration = Duration::from_secs(30);
@@ -45,7 +44,7 @@ pub(super) fn find<'c, 'a>(case: &'c Case<'a>) -> (Vec<Draft>, Vec<&'c ServiceHi
             nearest.filter == Some(PlacementFilter::Ready)
                 && case
                     .node(&nearest.node)
-                    .is_some_and(|node| is_away(node) && node.spec.availability == "active")
+                    .is_some_and(|node| is_away(node) && is_active(node))
         }) {
             waiting.push(service);
             continue;
@@ -110,7 +109,7 @@ fn is_in_trouble<'a>(case: &Case<'a>, (service, replica): Member<'_, 'a>) -> boo
                         && task.state != TaskState::Shutdown
                         && task.class() != Some(ErrorClass::Evicted)
                         && case.allows(service.name(), node) != Some(false)
-                        && case.node(node).is_none_or(|dumped| dumped.spec.availability == "active")
+                        && case.node(node).is_none_or(|dumped| is_active(dumped))
                 }
                 false => wanted(service).map_or(task.state != TaskState::Shutdown, |count| {
                     count
@@ -277,11 +276,11 @@ fn name_unavailable_nodes(group: &Group<'_, '_>, draft: &mut Draft) {
     let last = group.replica().writers().next().map(|writer| &writer.task.node_id);
     let mut others = Vec::new();
     for node in &case.dump.nodes {
-        let state = match node.spec.availability.as_str() {
+        let state = match availability(node) {
             _ if is_away(node) => "Down",
-            "drain" => "drained",
-            "pause" => "paused",
-            _ => continue,
+            Some(Availability::Drain) => "drained",
+Some(Availability::Pause) => "paused",
+Some(Availability::Active) | None => continue,
         };
         if super::nodes::successor(case, node).is_some() {
             continue;
@@ -365,7 +364,7 @@ fn offer_last_node(group: &Group<'_, '_>, draft: &mut Draft) {
             .next()
             .filter(|writer| writer.is_current)
             .and_then(|writer| case.node(&writer.task.node_id))
-        && (is_away(node) || node.spec.availability != "active")
+        && (is_away(node) || !is_active(node))
     {
         draft
             .row
@@ -425,7 +424,7 @@ fn without_nodes<'c, 'a>(
 ) -> Option<Draft> {
     let name = service.name();
     let allowed: Vec<_> = constraints::allowed_nodes(case, service).collect();
-    let active = || allowed.iter().filter(|node| node.spec.availability == "active");
+    let active = || allowed.iter().filter(|node| is_active(node));
     if active().next().is_some() {
         waiting.extend(active().all(|node| is_away(node)).then_some(service));
         return None;

@@ -8,8 +8,8 @@ use crate::doctor::case::wanted;
 use crate::doctor::copy;
 use crate::doctor::draft::Candidate;
 use crate::doctor::group::Group;
-use crate::trial::eligible_nodes;
-use crate::words::distinct;
+use from_stack::trial::eligible_nodes;
+use from_stack::words::distinct;
 
 /// How often a reservation is halved at most.
 const HALVINGS_MAX: u32 = 12;

@@ -12,7 +12,7 @@ use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::group::{Group, Member};
 use crate::doctor::{Cause, Topic, settings, shell};
 use crate::findings::Level;
-use crate::words::age;
+use from_stack::words::age;
 
 pub(super) const KIND: Kind = Kind {
     code: "not-restarted",

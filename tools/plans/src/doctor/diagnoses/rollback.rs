@@ -1,17 +1,18 @@
 //! Going back from an update that has failed, if that cannot harm data.
-use advice::{DataRisk, keeps_data};
+use advice::DataRisk;
+use scenarios::profile::keeps_data;
 use dumps::errors::ErrorClass;
 use dumps::history::{ReplicaHistory, ServiceHistory, TaskRecord};
 use sim_core::model::initial_state::FailureScope;
 use sim_core::model::UpdateState;
-use stacks::api::ContainerSpec;
+use docker_api::ContainerSpec;
 
 use crate::doctor::case::{Case, DAY};
 use crate::doctor::commands::words;
 use crate::doctor::draft::{Candidate, Draft};
 use crate::findings::versions::refuses_data;
-use crate::inputs::releases;
-use crate::specs::starts_first;
+use from_stack::inputs::releases;
+use from_stack::specs::starts_first;
 
 /// The errors that concern a whole registry, and so the old image too.
 const REGISTRY_ERRORS: [ErrorClass; 4] = [

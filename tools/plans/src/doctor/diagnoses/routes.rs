@@ -11,9 +11,9 @@ use crate::doctor::commands::words;
 use crate::doctor::draft::{Advice, Candidate, Draft, Kind};
 use crate::findings::{Level, ReportedFinding, reach};
 use crate::findings::kinds::{no_route, proxy_network};
-use crate::inputs::NODES_WITH_REQUESTS;
-use crate::specs::existing;
-use crate::unknown::Unknown;
+use from_stack::inputs::NODES_WITH_REQUESTS;
+use from_stack::specs::existing;
+use docker_commands::unknown::Unknown;
 
 pub(super) const KIND: Kind = Kind {
     code: "no-route",

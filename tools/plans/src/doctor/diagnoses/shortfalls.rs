@@ -9,7 +9,7 @@ use crate::doctor::Topic;
 use crate::doctor::case::{Case, wanted};
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::findings::Level;
-use crate::words::{age, plain};
+use from_stack::words::{age, plain};
 
 pub(super) const HIDDEN: Kind = Kind {
     code: "replaced-without-history",

@@ -1,14 +1,15 @@
 //! Nodes that are Ready, but keep losing their tasks.
 use std::time::Duration;
 
-use dumps::DumpedNode;
 use sim_core::model::TaskState;
+use docker_api::Node;
 
 use crate::doctor::case::{Case, DAY};
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::{Repair, Topic};
 use crate::findings::Level;
-use crate::words::{age, distinct, list};
+use from_stack::words::{age, distinct, list};
+use dumps::objects::is_active;
 
 pub(super) const KIND: Kind = Kind {
     code: "node-loses-tasks",
@@ -36,8 +37,8 @@ const LOSSES_MIN: usize = 3;
 const TOGETHER: Duration = Duration::from_secs(60);
 
 /// The warning for a node whose tasks were stopped again and again, although their services have not changed.
-pub(super) fn find(case: &Case<'_>, node: &DumpedNode) -> Option<Draft> {
-    if !case.is_whole() || node.status.state != "ready" || node.spec.availability != "active" {
+pub(super) fn find(case: &Case<'_>, node: &Node) -> Option<Draft> {
+    if !case.is_whole() || node.status.state != "ready" || !is_active(node) {
         return None;
     }
     let mut losses: Vec<Duration> = Vec::new();

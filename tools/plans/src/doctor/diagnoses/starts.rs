@@ -4,12 +4,12 @@ use dumps::history::TaskRecord;
 use sim_core::model::obstacle::{Obstacle, Rejection};
 
 use crate::doctor::{Repair, Topic, shell};
-use stacks::api::FileTarget;
+use docker_api::FileTarget;
 
 use crate::doctor::case::Case;
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::group::Group;
-use crate::words::{cpus, memory};
+use from_stack::words::{cpus, memory};
 
 pub(super) const PROGRAM: Kind = Kind {
     code: "no-program",

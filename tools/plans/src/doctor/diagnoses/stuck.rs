@@ -1,7 +1,7 @@
 //! Tasks that stay in a state before Running although no filter of the scheduler is in their way.
-use dumps::DumpedNetwork;
 use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::model::TaskState;
+use docker_api::Network;
 
 use crate::doctor::Topic;
 use crate::doctor::draft::{Advice, Draft, Kind};
@@ -68,7 +68,7 @@ pub(super) fn explain(group: &Group<'_, '_>, free: Option<&str>, draft: &mut Dra
     let networks = &group.case.dump.networks;
     let mut attached =
         networks.iter().filter(|network| super::subnets::is_attached(group.case, group.service(), network));
-    let is_unallocated = |network: &&DumpedNetwork| {
+    let is_unallocated = |network: &&Network| {
         network.driver.is_empty() || network.driver == "overlay" && network.ipam.config.is_empty()
     };
     if let Some(network) = attached.find(is_unallocated).filter(|_| state == TaskState::New) {

@@ -2,18 +2,20 @@
 use dumps::errors::ErrorClass;
 use dumps::history::ServiceHistory;
 use dumps::objects::{VXLAN_OPTION, unused_name};
-use dumps::{Dump, DumpedNetwork};
+use dumps::Dump;
 use sim_core::model::obstacle::Obstacle;
 use sim_core::kernel::SortedSet;
 use sim_core::model::{PublishMode, TaskState};
+use docker_api::Network;
 
 use crate::doctor::Topic;
 use crate::doctor::case::Case;
 use crate::doctor::commands::words;
 use crate::doctor::draft::{Advice, Candidate, Draft, Kind};
 use crate::doctor::group::Group;
-use crate::dump::{Digests, has_digest, with_digests};
-use crate::words::{distinct, list, variable_name};
+use from_stack::dump::{Digests, has_digest, with_digests};
+use from_stack::words::{distinct, list, variable_name};
+use docker_commands::api::convert::address_range;
 
 pub(super) const KIND: Kind = Kind {
     code: "subnet-full",
@@ -28,14 +30,14 @@ pub(super) const KIND: Kind = Kind {
 };
 
 /// A network of a service whose addresses are all taken in the dump, with the number of its usable addresses.
-pub(super) fn full<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<(&'a DumpedNetwork, u64)> {
+pub(super) fn full<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<(&'a Network, u64)> {
     let mut attached = case.dump.networks.iter().filter(|network| is_attached(case, service, network));
     attached.find_map(|network| {
         let bits = network
             .ipam
             .config
             .iter()
-            .filter_map(|pool| 32_u32.checked_sub(pool.subnet.split_once('/')?.1.parse().ok()?));
+            .filter_map(|pool| 32_u8.checked_sub(address_range(&pool.subnet)?.1));
         let usable: u64 = bits.map(|bits| (1_u64 << bits).saturating_sub(3)).sum();
         let services: Vec<_> =
             case.services.iter().filter(|member| is_attached(case, member, network)).collect();
@@ -53,7 +55,7 @@ pub(super) fn full<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<
 }
 
 /// True if a service is on a network. A port in the routing mesh puts it on the ingress network.
-pub(super) fn is_attached(case: &Case<'_>, service: &ServiceHistory<'_>, network: &DumpedNetwork) -> bool {
+pub(super) fn is_attached(case: &Case<'_>, service: &ServiceHistory<'_>, network: &Network) -> bool {
     let ports = || {
         case.spec(service.name())
             .into_iter()
@@ -88,7 +90,7 @@ pub(super) fn explain(group: &Group<'_, '_>, draft: &mut Draft) {
 }
 
 /// Moves all services of a network to a new one.
-pub(super) fn relocation(group: &Group<'_, '_>, network: &DumpedNetwork) -> Option<Candidate> {
+pub(super) fn relocation(group: &Group<'_, '_>, network: &Network) -> Option<Candidate> {
     let case = group.case;
     let is_free = |start: &String| {
         case.dump
@@ -136,7 +138,7 @@ pub(super) fn relocation(group: &Group<'_, '_>, network: &DumpedNetwork) -> Opti
 
 /// Adds the flags to `network create` that give a new network the settings of an old one, except for its IPv4 subnets and VXLAN IDs.
 /// Returns the settings that it leaves out, because their values may be secret or cannot be tried.
-fn copy_settings(network: &DumpedNetwork, create: &mut Vec<String>) -> Vec<String> {
+fn copy_settings(network: &Network, create: &mut Vec<String>) -> Vec<String> {
     create.extend(network.attachable.then(|| "--attachable".to_owned()));
     create.extend(network.internal.then(|| "--internal".to_owned()));
     // The answers of an engine have all values in clear text. Only those that a dump would show are printed.

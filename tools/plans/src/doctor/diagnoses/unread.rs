@@ -1,12 +1,12 @@
 //! An engine that does not answer, for everything or for a part of the cluster.
 use dumps::unread::Part;
 use dumps::history::ServiceHistory;
-use dumps::{DumpedNode, DumpedTask};
+use docker_api::{Task, Node};
 
 use crate::doctor::Topic;
 use crate::doctor::case::{Case, wanted};
 use crate::doctor::draft::{Advice, Draft, Kind};
-use crate::words::list;
+use from_stack::words::list;
 
 pub(super) const SILENT: Kind = Kind {
     code: "engine-silent",
@@ -58,7 +58,7 @@ pub(in crate::doctor) fn find_absent_parts(case: &Case<'_>) -> Option<Draft> {
     let dump = case.dump;
     let is_partial = !case.is_whole();
     let mut names = Vec::new();
-    if !dump.nodes.iter().any(DumpedNode::is_manager) {
+    if !dump.nodes.iter().any(Node::is_manager) {
         names.push(if dump.nodes.is_empty() { "nodes" } else { "managers" });
     }
     if dump.services.is_empty() && (is_partial || dump.tasks.iter().any(needs_service)) {
@@ -76,7 +76,7 @@ pub(in crate::doctor) fn find_absent_parts(case: &Case<'_>) -> Option<Draft> {
 }
 
 /// True if the service of a task must exist. Attached containers have none, and plugins are left out of dumps.
-fn needs_service(task: &DumpedTask) -> bool {
+fn needs_service(task: &Task) -> bool {
     task.desired_state == "running"
         && !task.service_id.is_empty()
         && !task.spec.container_spec.image.is_empty()

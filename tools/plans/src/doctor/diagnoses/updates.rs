@@ -13,7 +13,8 @@ use crate::doctor::draft::{Advice, Candidate, Draft, Kind};
 use crate::doctor::group::image;
 use crate::doctor::{Topic, whole_errors};
 use crate::findings::Level;
-use crate::words::age;
+use from_stack::words::age;
+use dumps::objects::is_active;
 
 pub(super) const PAUSED: Kind = Kind {
     code: "update-paused",
@@ -147,7 +148,7 @@ pub(super) fn find<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<
 fn awaited(case: &Case<'_>, service: &ServiceHistory<'_>) -> Option<ObstacleKind> {
     let is_unavailable = |task: &TaskRecord<'_>| {
         task.is_on_lost_node
-            || case.node(&task.task.node_id).is_some_and(|node| node.spec.availability != "active")
+            || case.node(&task.task.node_id).is_some_and(|node| !is_active(node))
     };
     let mut old = service.tasks().filter(|task| !task.is_current && !task.state.is_terminal());
     if old.clone().any(|task| !task.is_live() && !task.is_on_lost_node) {

@@ -1,11 +1,11 @@
 //! Replicas that run without their earlier data, or write to the same files.
-use dumps::DumpedNode;
 use dumps::history::{ReplicaHistory, ServiceHistory, TaskRecord, is_away};
 use dumps::secrets::Secret;
 use scenarios::{Cluster, known_images};
 use sim_core::record::restart_loops::LOOP_LENGTH_MIN;
 use sim_core::model::{unix_path, DataCertainty, Storage, TaskState};
 use sim_core::model::setup::SecondWriter;
+use docker_api::Node;
 
 use super::rollback;
 use crate::doctor::case::{Case, DAY, MOVE_AGE_MAX};
@@ -14,8 +14,9 @@ use crate::doctor::draft::{Advice, Candidate, Draft, Kind};
 use crate::doctor::group::image;
 use crate::doctor::{Topic, shell};
 use crate::findings::Level;
-use crate::specs::starts_first;
-use crate::words::{distinct, grouped, list};
+use from_stack::specs::starts_first;
+use from_stack::words::{distinct, grouped, list};
+use dumps::objects::is_active;
 
 pub(super) const KIND: Kind = Kind {
     code: "data-left-behind",
@@ -324,11 +325,11 @@ fn moved<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, replica: &ReplicaHis
 fn way_back(
     case: &Case<'_>,
     service: &ServiceHistory<'_>,
-    node: &DumpedNode,
+    node: &Node,
     written_by: &str,
     others: &str,
 ) -> Candidate {
-    let activate = (node.spec.availability != "active")
+    let activate = (!is_active(node))
         .then(|| words(&["node", "update", "--availability", "active", &case.argument(&node.id)]));
     let (version, flags): (_, &[&str]) = match rollback::refuses_data_of(case, service, written_by) {
         Some(true) => (", with the version that can read it", &["--image", written_by]),

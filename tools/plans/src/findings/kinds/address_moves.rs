@@ -1,11 +1,10 @@
 //! A port in host mode answers on the nodes of its tasks only, and a task moves to another node.
 use reports::plural;
-use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::model::PublishMode;
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic, how_often};
-use crate::trial::{Runs, ServiceOutcome, ServicePlan};
-use crate::words::list;
+use from_stack::trial::{Runs, ServiceOutcome, ServicePlan};
+use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "address-moves",

@@ -10,7 +10,7 @@ use crate::findings::configured::ConfiguredService;
 use crate::findings::reach::listening;
 use crate::findings::versions::printable_image;
 use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim, settings};
-use crate::words::{list, plain};
+use from_stack::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "check-fails",

@@ -6,8 +6,8 @@ use sim_core::model::ContainerSpec;
 use crate::findings::commands::disables_check;
 use crate::findings::configured::ConfiguredService;
 use crate::findings::{Kind, Level, ReportedFinding, Topic, settings};
-use crate::specs::check_always_passes;
-use crate::words::span;
+use from_stack::specs::check_always_passes;
+use from_stack::words::span;
 
 pub(crate) const KIND: Kind = Kind {
     code: "check-too-strict",

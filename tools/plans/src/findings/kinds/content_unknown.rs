@@ -2,8 +2,8 @@
 use sim_core::model::FileKind;
 
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
-use crate::inputs::Prepared;
-use crate::words::{key, list, plain};
+use from_stack::inputs::Prepared;
+use from_stack::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "content-unknown",

@@ -5,8 +5,8 @@ use scenarios::sites::Way;
 use crate::findings::reach::shown::{self, CutOff};
 use crate::findings::reach::{self, variable};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
-use crate::inputs::Prepared;
-use crate::trial::{Cause, DeclaredIn};
+use from_stack::inputs::Prepared;
+use from_stack::trial::{Cause, DeclaredIn};
 
 pub(crate) const KIND: Kind = Kind {
     code: "cut-off",

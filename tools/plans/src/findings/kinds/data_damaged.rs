@@ -6,7 +6,7 @@ use sim_core::model::setup::SecondWriter;
 use crate::findings::data::first_harm;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic};
-use crate::specs::replicas;
+use from_stack::specs::replicas;
 
 pub(crate) const KIND: Kind = Kind {
     code: "data-damaged",

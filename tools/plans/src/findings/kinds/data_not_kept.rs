@@ -4,7 +4,7 @@ use sim_core::model::setup::SecondWriter;
 use super::starts_without_data;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
-use crate::words::plain;
+use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "data-not-kept",

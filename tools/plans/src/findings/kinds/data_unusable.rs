@@ -1,6 +1,5 @@
 //! A new task cannot open its data.
 use sim_core::DataNote;
-use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::model::DataEvent;
 use sim_core::model::setup::SecondWriter;
 
@@ -9,7 +8,7 @@ use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::Place;
 use crate::findings::versions::{is_same_repository, printable_image};
 use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, Witness};
-use crate::trial::End;
+use from_stack::trial::End;
 
 pub(crate) const KIND: Kind = Kind {
     code: "data-unusable",

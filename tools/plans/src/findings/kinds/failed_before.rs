@@ -2,11 +2,11 @@
 use sim_core::model::initial_state::FailureScope;
 use sim_core::model::ServiceSpec;
 
-use crate::fields::Field;
+use from_stack::fields::Field;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::inputs::releases::{FailedRelease, Releases, changes};
-use crate::words::list;
+use from_stack::inputs::releases::{FailedRelease, Releases, changes};
+use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "failed-before",

@@ -1,6 +1,6 @@
 //! New tasks fail on some nodes, until the scheduler puts them on others.
 use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, how_often, rollout};
-use crate::trial::{End, Runs, ServiceOutcome, ServicePlan, TaskEnd};
+use from_stack::trial::{End, Runs, ServiceOutcome, ServicePlan, TaskEnd};
 
 pub(crate) const KIND: Kind = Kind {
     code: "fails-on-some-nodes",

@@ -1,7 +1,7 @@
 //! A config names a file that does not exist, and that the old files did not need.
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
-use crate::inputs::MissingFile;
-use crate::words::plain;
+use from_stack::inputs::MissingFile;
+use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "file-missing",

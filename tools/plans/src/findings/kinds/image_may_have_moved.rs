@@ -3,8 +3,8 @@ use reports::counted;
 use sim_core::model::command::ResolveImage;
 
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
-use crate::trial::{Action, ServicePlan};
-use crate::words::list;
+use from_stack::trial::{Action, ServicePlan};
+use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "image-may-have-moved",

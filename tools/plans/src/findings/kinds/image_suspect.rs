@@ -9,7 +9,7 @@ use crate::findings::commands::{self, file_name};
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::versions::{Version, is_same_repository, printable_image};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
-use crate::words::list;
+use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "image-suspect",

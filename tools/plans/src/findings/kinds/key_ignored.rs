@@ -4,7 +4,7 @@ use stacks::Stack;
 
 use crate::findings::configured::ConfiguredService;
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim, settings};
-use crate::words::{list, plain};
+use from_stack::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "key-ignored",
@@ -91,7 +91,7 @@ fn of_networks(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
             format!("The network {name} exists and keeps its {options}"),
             ": docker does not change networks.",
         );
-        let key = crate::words::key(&evidence.runs.prepared.deploy.stack, network);
+        let key = from_stack::words::key(&evidence.runs.prepared.deploy.stack, network);
         KIND.finding(None, text).at_keys(&["networks", key]).about(network)
     };
     evidence.runs.outcomes[0].ignored_network_options.iter().map(finding).collect()

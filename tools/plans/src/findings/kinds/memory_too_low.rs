@@ -1,11 +1,10 @@
 //! A memory limit is below what the program takes.
 use crate::findings::configured::ConfiguredService;
 use crate::findings::versions::printable_image;
-use crate::findings::{Kind, Level, ReportedFinding, Topic, settings};
-use crate::findings::{causes, commands};
-use crate::specs::memory_limit;
-use crate::trial::exits::unseen_kill;
-use crate::words::memory;
+use crate::findings::{Kind, Level, ReportedFinding, Topic, settings, causes, commands};
+use from_stack::specs::memory_limit;
+use from_stack::trial::exits::unseen_kill;
+use from_stack::words::memory;
 
 pub(crate) const KIND: Kind = Kind {
     code: "memory-too-low",

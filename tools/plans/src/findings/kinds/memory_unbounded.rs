@@ -5,7 +5,7 @@ use scenarios::profile::names::has_word;
 use crate::findings::commands::{self, file_name};
 use crate::findings::configured::ConfiguredService;
 use crate::findings::{Kind, Level, ReportedFinding, Topic, claim, settings};
-use crate::specs::memory_limit;
+use from_stack::specs::memory_limit;
 
 pub(crate) const KIND: Kind = Kind {
     code: "memory-unbounded",

@@ -6,7 +6,7 @@ use sim_core::model::setup::image_name;
 use crate::findings::commands::{self, file_name};
 use crate::findings::configured::ConfiguredService;
 use crate::findings::{Kind, Level, ReportedFinding, Topic, claim, settings};
-use crate::specs::{replicas, restarts_always};
+use from_stack::specs::{replicas, restarts_always};
 
 pub(crate) const KIND: Kind = Kind {
     code: "migration-repeats",

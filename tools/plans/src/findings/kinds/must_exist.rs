@@ -6,7 +6,7 @@ use sim_core::model::command::{ServiceCreate, StackDeploy};
 use crate::findings::deployed::earlier_services;
 use crate::findings::places::is_external;
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
-use crate::words::{list, plain};
+use from_stack::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "must-exist",

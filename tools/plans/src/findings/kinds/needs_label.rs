@@ -4,8 +4,8 @@ use sim_core::kernel::SortedSet;
 
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
-use crate::inputs::assumed::{added, is_assumed, wanted};
-use crate::words::list;
+use from_stack::inputs::assumed::{added, is_assumed, wanted};
+use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "needs-label",

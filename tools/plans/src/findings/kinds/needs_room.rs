@@ -3,8 +3,8 @@ use sim_core::model::ServiceSpec;
 
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::inputs::assumed::usual_resources;
-use crate::words::{cpus, list, memory};
+use from_stack::inputs::assumed::usual_resources;
+use from_stack::words::{cpus, list, memory};
 
 pub(crate) const KIND: Kind = Kind {
     code: "needs-room",

@@ -4,8 +4,8 @@ use sim_core::record::restart_loops::RestartLoop;
 use sim_core::model::UpdateState;
 
 use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, causes, claim, rollout};
-use crate::specs::{end_of_loop, replicas};
-use crate::trial::{Blockage, End, Runs, ServiceOutcome, ServicePlan, TaskEnd};
+use from_stack::specs::{end_of_loop, replicas};
+use from_stack::trial::{Blockage, End, Runs, ServiceOutcome, ServicePlan, TaskEnd};
 
 pub(crate) const KIND: Kind = Kind {
     code: "never-converges",

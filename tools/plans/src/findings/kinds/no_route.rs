@@ -15,8 +15,8 @@ use sim_core::proxy::{DeclaredRoute, RouteKind};
 
 use crate::findings::reach::{self, LabelPlace, Layout, Proxy, Routed, in_labels, listening};
 use crate::findings::{Failing, Kind, Level, ReportedFinding, Statement, Topic, claim};
-use crate::inputs::labels;
-use crate::words::list;
+use from_stack::inputs::labels;
+use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "no-route",

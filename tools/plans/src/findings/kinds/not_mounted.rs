@@ -8,7 +8,7 @@ use crate::findings::configured::ConfiguredService;
 use crate::findings::places::contains;
 use crate::findings::versions::is_same_repository;
 use crate::findings::{Kind, Level, ReportedFinding, Topic, settings};
-use crate::words::{key, list, plain};
+use from_stack::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "not-mounted",

@@ -2,7 +2,7 @@
 use reports::{counted, plural};
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, how_often};
-use crate::trial::{Runs, ServiceOutcome, ServicePlan};
+use from_stack::trial::{Runs, ServiceOutcome, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
     code: "not-serving",

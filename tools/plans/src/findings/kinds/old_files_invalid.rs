@@ -1,6 +1,6 @@
 //! Docker refuses the old files, so they cannot be what runs now.
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
-use crate::words::plain;
+use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "old-files-invalid",

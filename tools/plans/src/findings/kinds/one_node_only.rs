@@ -4,8 +4,8 @@ use sim_core::model::PublishMode;
 
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
-use crate::trial::Action;
-use crate::words::{list, plain};
+use from_stack::trial::Action;
+use from_stack::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "one-node-only",

@@ -2,9 +2,9 @@
 use sim_core::kernel::SimDuration;
 
 use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, causes, how_often, rollout};
-use crate::specs::replicas;
-use crate::trial::{Action, End, Runs, ServiceOutcome, ServicePlan};
-use crate::words::{span, spans};
+use from_stack::specs::replicas;
+use from_stack::trial::{Action, End, Runs, ServiceOutcome, ServicePlan};
+use from_stack::words::{span, spans};
 
 pub(crate) const KIND: Kind = Kind {
     code: "outage",

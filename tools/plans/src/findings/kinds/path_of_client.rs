@@ -3,7 +3,7 @@ use scenarios::profile::{Answer, Clue, Statement, data_of, local_paths};
 
 use crate::findings::configured::ConfiguredService;
 use crate::findings::{Kind, Level, ReportedFinding, Topic, settings};
-use crate::words::{list, plain};
+use from_stack::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "path-of-client",

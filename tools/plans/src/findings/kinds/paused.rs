@@ -2,7 +2,7 @@
 use sim_core::model::UpdateState;
 
 use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, claim, rollout};
-use crate::trial::{End, Runs, ServiceOutcome, ServicePlan};
+use from_stack::trial::{End, Runs, ServiceOutcome, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
     code: "paused",

@@ -7,11 +7,9 @@ use sim_core::model::command::{STACK_LABEL, ServiceCreate};
 use sim_core::model::spec::{Mount, MountKind};
 
 use crate::findings::reach::mentions::{self, Mention};
-use crate::findings::reach::{
-    self, Layout, full_name, is_private, listening, networks, share_network, variable,
-};
+use crate::findings::reach::{self, Layout, full_name, is_private, listening, networks, share_network, variable};
 use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim};
-use crate::words::{key, list, plain};
+use from_stack::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "peer-unreachable",

@@ -1,13 +1,12 @@
 //! A service no longer publishes a port, and publishes another one in its place.
 use reports::plural;
 use scenarios::sites::Way;
-use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::SortedSet;
 use sim_core::model::{PublishMode, ServiceSpec, TransportProtocol};
 
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::trial::{DeclaredIn, End, Runs, ServiceOutcome, ServicePlan};
-use crate::words::{list, span};
+use from_stack::trial::{DeclaredIn, End, Runs, ServiceOutcome, ServicePlan};
+use from_stack::words::{list, span};
 
 pub(crate) const KIND: Kind = Kind {
     code: "port-changes",

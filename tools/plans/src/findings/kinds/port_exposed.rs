@@ -5,7 +5,7 @@ use sim_core::model::{PortConfig, PublishMode};
 
 use crate::findings::reach::{self, Layout, full_name, listening};
 use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
-use crate::words::list;
+use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "port-exposed",

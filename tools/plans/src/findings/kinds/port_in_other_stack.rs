@@ -3,8 +3,8 @@ use scenarios::profile::names::has_word;
 use sim_core::model::{PortConfig, PublishMode};
 
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim};
-use crate::inputs::Prepared;
-use crate::words::{key, plain};
+use from_stack::inputs::Prepared;
+use from_stack::words::{key, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "port-in-other-stack",

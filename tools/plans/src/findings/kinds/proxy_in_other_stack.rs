@@ -7,9 +7,9 @@ use sim_core::proxy::requests_for;
 
 use crate::findings::reach::{full_name, is_private, networks};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
-use crate::inputs::Neighbour;
-use crate::inputs::assumed::polling_kind;
-use crate::words::{key, list, plain};
+use from_stack::inputs::Neighbour;
+use from_stack::inputs::assumed::polling_kind;
+use from_stack::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "proxy-in-other-stack",

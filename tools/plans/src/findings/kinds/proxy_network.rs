@@ -10,8 +10,8 @@ use sim_core::proxy::{INGRESS, RouteKind};
 
 use crate::findings::reach::{self, LabelPlace, Layout, Proxy, Routed, is_private, listening, networks};
 use crate::findings::{Failing, Kind, Level, ReportedFinding, Statement, Topic, claim};
-use crate::inputs::assumed;
-use crate::words::list_with;
+use from_stack::inputs::assumed;
+use from_stack::words::list_with;
 
 pub(crate) const KIND: Kind = Kind {
     code: "proxy-network",

@@ -11,12 +11,10 @@ use sim_core::model::constraint::Constraint;
 use sim_core::model::setup::{ProxyKind, SwarmPart};
 use sim_core::proxy::{Notice, ProxySettings};
 
-use crate::findings::reach::{
-    self, LabelPlace, Layout, Proxy, full_name, is_private, mentions, networks, variable,
-};
+use crate::findings::reach::{self, LabelPlace, Layout, Proxy, full_name, is_private, mentions, networks, variable};
 use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim, commands};
-use crate::specs::asks_for_role;
-use crate::words::list;
+use from_stack::specs::asks_for_role;
+use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "proxy-settings",

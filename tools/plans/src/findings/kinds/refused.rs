@@ -9,12 +9,12 @@ use sim_core::model::command::ServiceCreate;
 use sim_core::model::details::{self, ObjectChange};
 use sim_core::model::{FileSpec, PublishMode, ServiceSpec};
 
-use crate::fields::{RENEWED, differences};
+use from_stack::fields::{RENEWED, differences};
 use crate::findings::deployed::earlier_services;
 use crate::findings::{Kind, Level, ReportedFinding, Topic, how_often};
-use crate::inputs::Prepared;
-use crate::trial::{Action, Refusal, Runs, ServicePlan, full_name};
-use crate::words::{full_list, key, list, plain};
+use from_stack::inputs::Prepared;
+use from_stack::trial::{Action, Refusal, Runs, ServicePlan, full_name};
+use from_stack::words::{full_list, key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "refused",

@@ -1,8 +1,8 @@
 //! More than a few requests to a service fail.
 use super::outage::{is_meant_to_answer, outage};
 use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, causes, how_often};
-use crate::trial::{End, RequestLoss, Runs, ServiceOutcome, ServicePlan};
-use crate::words::span;
+use from_stack::trial::{End, RequestLoss, Runs, ServiceOutcome, ServicePlan};
+use from_stack::words::span;
 
 pub(crate) const KIND: Kind = Kind {
     code: "requests-lost",

@@ -1,6 +1,6 @@
 //! An update fails and is undone.
 use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, rollout};
-use crate::trial::{End, Runs, ServiceOutcome, ServicePlan};
+use from_stack::trial::{End, Runs, ServiceOutcome, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
     code: "rolled-back",

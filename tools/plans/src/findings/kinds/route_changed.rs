@@ -6,8 +6,8 @@ use sim_core::proxy::{DeclaredRoute, RouteKind};
 
 use crate::findings::reach::{self, LabelPlace, Layout, Routed, full_name};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::specs::replicas;
-use crate::words::list;
+use from_stack::specs::replicas;
+use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "route-changed",

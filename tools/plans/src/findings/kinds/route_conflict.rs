@@ -7,7 +7,7 @@ use sim_core::proxy::{DeclaredRoute, RouteKind};
 
 use crate::findings::reach::{self, Layout, Routed, full_name};
 use crate::findings::{Failing, Kind, Level, ReportedFinding, Statement, Topic, claim};
-use crate::words::list;
+use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "route-conflict",

@@ -1,7 +1,7 @@
 //! A service that ran gets no replicas.
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::specs::replicas;
+use from_stack::specs::replicas;
 
 pub(crate) const KIND: Kind = Kind {
     code: "scaled-to-zero",

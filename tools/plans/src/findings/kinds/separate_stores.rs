@@ -7,7 +7,7 @@ use sim_core::model::command::ServiceCreate;
 
 use crate::findings::configured::ConfiguredService;
 use crate::findings::{Kind, Level, ReportedFinding, Topic, claim, settings};
-use crate::words::key;
+use from_stack::words::key;
 
 pub(crate) const KIND: Kind = Kind {
     code: "separate-stores",

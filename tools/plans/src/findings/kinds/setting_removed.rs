@@ -2,11 +2,11 @@
 use reports::plural;
 use sim_core::model::ServiceSpec;
 
-use crate::fields::Change;
+use from_stack::fields::Change;
 use crate::findings::commands::disables_check;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::words::{list, variable_name};
+use from_stack::words::{list, variable_name};
 
 pub(crate) const KIND: Kind = Kind {
     code: "setting-removed",
@@ -38,7 +38,7 @@ fn removed_settings(service: &DeployedService<'_>) -> Option<ReportedFinding> {
     let before = service.before?;
     let after = service.outcomes[0].after.as_ref()?;
     // What a failed update has added never protected it.
-    let since_working = crate::fields::differences(before, after, &|id| format!("{id:?}"));
+    let since_working = from_stack::fields::differences(before, after, &|id| format!("{id:?}"));
     gone.retain(|path| since_working.iter().any(|field| field.path == *path));
     if disables_check(&before.task.container) {
         gone.retain(|path| path != "healthcheck.test");

@@ -10,9 +10,9 @@ use crate::findings::commands::file_name;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::reach::{self, full_name, listening, share_network};
 use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim};
-use crate::inputs::config_files::{ConfigFile, hosts_in};
-use crate::specs::replicas;
-use crate::words::{grouped, list};
+use from_stack::inputs::config_files::{ConfigFile, hosts_in};
+use from_stack::specs::replicas;
+use from_stack::words::{grouped, list};
 
 pub(crate) const KIND: Kind = Kind {
     code: "stale-address",

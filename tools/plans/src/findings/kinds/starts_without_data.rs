@@ -3,13 +3,12 @@ use sim_core::model::command::ServiceCreate;
 use sim_core::model::spec::Mount;
 use sim_core::model::{ServiceSpec, Storage};
 
-use crate::findings::commands;
+use crate::findings::{commands, Kind, Level, ReportedFinding, Topic};
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::{DataMount, Place, contains, is_external, is_same_volume, mount_at};
 use crate::findings::versions::is_same_repository;
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::trial::End;
-use crate::words::{belongs, key, plain};
+use from_stack::trial::End;
+use from_stack::words::{belongs, key, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "starts-without-data",

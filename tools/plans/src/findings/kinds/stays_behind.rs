@@ -1,6 +1,6 @@
 //! A service that the files no longer have keeps running.
 use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
-use crate::trial::{Action, ServicePlan};
+use from_stack::trial::{Action, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
     code: "stays-behind",

@@ -8,7 +8,7 @@ use crate::findings::data::has_shown;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::DataMount;
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::specs::{replicas, runs_once, starts_first};
+use from_stack::specs::{replicas, runs_once, starts_first};
 
 pub(crate) const KIND: Kind = Kind {
     code: "two-on-one-volume",

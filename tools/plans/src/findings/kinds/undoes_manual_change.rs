@@ -1,10 +1,10 @@
 //! The file has what the service had before its last change.
 use sim_core::model::ObjectId;
 
-use crate::fields::Change;
+use from_stack::fields::Change;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::words::list;
+use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "undoes-manual-change",
@@ -28,7 +28,7 @@ fn reverted_change(service: &DeployedService<'_>) -> Option<ReportedFinding> {
     if releases.is_some_and(|releases| releases.has_failed(before) || releases.has_failed(previous)) {
         return None;
     }
-    let unlike_previous = crate::fields::differences(previous, after, &|id| id.index().to_string());
+    let unlike_previous = from_stack::fields::differences(previous, after, &|id| id.index().to_string());
     let unlike_previous: Vec<&str> = unlike_previous.iter().map(|field| field.path.as_str()).collect();
     // An image that the stack has deployed itself was not changed by hand.
     let deployed = before.annotations.labels.get(sim_core::model::command::STACK_IMAGE_LABEL);

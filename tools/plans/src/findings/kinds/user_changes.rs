@@ -1,7 +1,7 @@
 //! A service gets another user, and its files keep their owner.
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::words::plain;
+use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "user-changes",

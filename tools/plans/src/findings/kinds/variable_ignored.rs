@@ -2,13 +2,13 @@
 use sim_core::model::ContainerSpec;
 use sim_core::model::setup::image_name;
 
-use crate::dump::has_digest;
+use from_stack::dump::has_digest;
 use crate::findings::commands::{file_name, variable};
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::{Place, contains};
 use crate::findings::versions::printable_image;
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::words::list;
+use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "variable-ignored",

@@ -6,8 +6,8 @@ use crate::findings::{commands, Kind, Level, Proof, ReportedFinding, Topic, clai
 use crate::findings::configured::ConfiguredService;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::versions::printable_image;
-use crate::inputs::required;
-use crate::words::plain;
+use from_stack::inputs::required;
+use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "variable-missing",

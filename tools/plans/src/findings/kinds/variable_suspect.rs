@@ -3,11 +3,10 @@ use dumps::secrets::is_wrapped_line;
 use scenarios::known_images::tag_of;
 use sim_core::kernel::SortedSet;
 
-use crate::findings::commands;
+use crate::findings::{commands, Kind, Level, ReportedFinding, Topic, claim, settings};
 use crate::findings::configured::ConfiguredService;
 use crate::findings::versions::{Version, printable_image};
-use crate::findings::{Kind, Level, ReportedFinding, Topic, claim, settings};
-use crate::words::{list, plain, variable_name};
+use from_stack::words::{list, plain, variable_name};
 
 pub(crate) const KIND: Kind = Kind {
     code: "variable-suspect",

@@ -2,7 +2,7 @@
 use crate::findings::configured::ConfiguredService;
 use crate::findings::versions::printable_image;
 use crate::findings::{Kind, Level, ReportedFinding, Topic, known_versions, settings};
-use crate::words::plain;
+use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "version-conflict",

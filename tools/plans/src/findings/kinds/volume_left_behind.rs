@@ -1,5 +1,4 @@
 //! Tasks that go, or may go, to another node than their data.
-use sim_core::kernel::sorted::set::SetOperations;
 use sim_core::kernel::SortedSet;
 use sim_core::model::constraint::{Constraint, Operator};
 use sim_core::model::{ServiceSpec, Storage};
@@ -8,11 +7,11 @@ use crate::findings::deployed::{self, DeployedService};
 use crate::findings::origin::Origin;
 use crate::findings::places::{DataMount, is_external};
 use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
-use crate::inputs::assumed::{is_assumed, wanted};
-use crate::inputs::data_nodes::{CHECK_COPIES, REMOVED_NODE};
-use crate::specs::{names_node, replicas};
-use crate::trial::Runs;
-use crate::words::list;
+use from_stack::inputs::assumed::{is_assumed, wanted};
+use from_stack::inputs::data_nodes::{CHECK_COPIES, REMOVED_NODE};
+use from_stack::specs::{names_node, replicas};
+use from_stack::trial::Runs;
+use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "volume-left-behind",

@@ -5,8 +5,8 @@ use sim_core::model::spec::Mount;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::{is_external, is_same_volume};
 use crate::findings::{Kind, Level, ReportedFinding, Topic};
-use crate::inputs::assumed::has_wrong_driver;
-use crate::words::plain;
+use from_stack::inputs::assumed::has_wrong_driver;
+use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "volume-options-ignored",

@@ -2,12 +2,11 @@
 use sim_core::model::unix_path;
 use sim_core::model::spec::{Mount, MountKind};
 
-use crate::findings::Proof;
+use crate::findings::{Proof, Kind, Level, ReportedFinding, Topic, claim, settings};
 use crate::findings::configured::ConfiguredService;
-use crate::findings::{Kind, Level, ReportedFinding, Topic, claim, settings};
-use crate::inputs::assumed::has_wrong_driver;
-use crate::trial::{End, ServiceOutcome};
-use crate::words::plain;
+use from_stack::inputs::assumed::has_wrong_driver;
+use from_stack::trial::{End, ServiceOutcome};
+use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "volume-suspect",

@@ -7,8 +7,8 @@ use sim_core::proxy::DeclaredPort;
 use crate::findings::reach::mentions::{self, Mention};
 use crate::findings::reach::{self, LabelPlace, Layout, Routed, full_name, listening};
 use crate::findings::{Failing, Kind, Level, ReportedFinding, Topic};
-use crate::specs::{replicas, starts_first};
-use crate::words::list;
+use from_stack::specs::{replicas, starts_first};
+use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "wrong-port",

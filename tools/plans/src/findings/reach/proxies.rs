@@ -8,9 +8,9 @@ use sim_core::model::{ContainerSpec, Labels, ProxyProblem};
 use sim_core::proxy::{Declared, DeclaredPort, DeclaredRoute, Notice, ProxySettings, Reviewer, RouteKind};
 
 use super::{LabelPlace, Layout, full_name, networks};
-use crate::inputs::labels;
-use crate::specs::replicas;
-use crate::words::Names;
+use from_stack::inputs::labels;
+use from_stack::specs::replicas;
+use from_stack::words::Names;
 
 /// A proxy that reads labels. A Traefik that may read those of containers is a second proxy with the same service.
 pub(crate) struct Proxy<'a> {

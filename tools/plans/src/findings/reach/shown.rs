@@ -3,8 +3,8 @@ use scenarios::sites::Way;
 use sim_core::kernel::SortedMap;
 
 use crate::findings::{Proof, ReportedFinding, Witness, how_often};
-use crate::trial::{Cause, DeclaredIn, Runs, WayOutcome};
-use crate::words::{key, plain};
+use from_stack::trial::{Cause, DeclaredIn, Runs, WayOutcome};
+use from_stack::words::{key, plain};
 
 /// A way whose requests fail for good in the run with `seed`.
 #[derive(Clone, Copy)]

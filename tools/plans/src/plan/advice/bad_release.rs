@@ -7,8 +7,8 @@ use super::confirm::{Goal, together};
 use super::files::Files;
 use super::remedy::{Drafter, Remedy, sets};
 use crate::findings::{Evidence, ReportedFinding, Setting};
-use crate::trial::{WhatIf, full_name};
-use crate::words::distinct;
+use from_stack::trial::{WhatIf, full_name};
+use from_stack::words::distinct;
 
 /// The fewest runs that a plan must be able to afford before it spends three more on advice against a bad release.
 const RUNS_MIN: usize = 6;

@@ -7,8 +7,8 @@ use super::remedy::{Remedy, with_remedies};
 use super::search::{Found, Impact, impact, is_unmeasured, loss, seeds, tries, unresolved_if};
 use crate::findings::data::is_overlap;
 use crate::findings::{Advice, Evidence, Level, ReportedFinding, Topic};
-use crate::inputs::Prepared;
-use crate::trial::{Runs, ServiceOutcome, what_if};
+use from_stack::inputs::Prepared;
+use from_stack::trial::{Runs, ServiceOutcome, what_if};
 
 /// The most runs if a service is behind a proxy. Each has the polls at another time.
 const RUNS_BEHIND_PROXY_MAX: usize = 5;

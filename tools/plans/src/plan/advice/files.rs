@@ -12,8 +12,8 @@ use stacks::{Client, StackFile};
 use super::diff;
 use super::document::StackDocument;
 use super::remedy::{Remedy, RemedySetting};
-use crate::fields::differences;
-use crate::inputs::{Prepared, Question, read_stack};
+use from_stack::fields::differences;
+use from_stack::inputs::{Prepared, Question, read_stack};
 
 /// The new files of a stack.
 pub(crate) struct Files<'a> {

@@ -12,9 +12,9 @@ use sim_core::model::{HostId, ServiceSpec};
 
 use crate::findings::Setting;
 use crate::fixes::{Circumstances, Fixed, Fixer, KnownCheck};
-use crate::specs::{existing, replicas, starts_first};
-use crate::trial::{End, Runs};
-use crate::words::key;
+use from_stack::specs::{existing, replicas, starts_first};
+use from_stack::trial::{End, Runs};
+use from_stack::words::key;
 
 /// Rules that are applied to a service together.
 #[derive(Clone)]

@@ -9,8 +9,8 @@ use advice::{Rule, ServiceOption, Symptom};
 use sim_core::kernel::{SortIndirect, SimDuration, SortedSet};
 
 use super::remedy::{Drafter, Remedy, sets, sets_label, with_remedies};
-use crate::inputs::Prepared;
-use crate::trial::{End, Runs, ServiceOutcome};
+use from_stack::inputs::Prepared;
+use from_stack::trial::{End, Runs, ServiceOutcome};
 
 /// The most runs with each remedy.
 const RUNS_MAX: usize = 3;

@@ -4,6 +4,7 @@ use reports::formats::obstacles::breakdown_json;
 use serde_json::{Value, json};
 use sim_core::model::obstacle::ObstacleKind;
 use sim_core::kernel::SimDuration;
+use reports::formats::sites::site_json;
 
 use crate::audit::{Audit, ProfileText, Risk, RiskCase, SingleNode};
 use crate::findings::Level;
@@ -26,7 +27,7 @@ impl Audit {
                 "caveats": self.caveats,
                 "assumptions": self.assumptions,
             },
-            "sites": self.sites.sites.iter().map(Site::to_json).collect::<Vec<_>>(),
+            "sites": self.sites.sites.iter().map(site_json).collect::<Vec<_>>(),
             "left_out": self.sites.left_out,
             "load_balancer": self.load_balancer,
             "profiles": self.profiles.iter().map(profile).collect::<Vec<_>>(),

@@ -1,13 +1,13 @@
 //! The last lines: the inputs and the assumptions.
 use reports::{counted, plural};
 
-use crate::assumption::Assumption;
+use from_stack::assumption::Assumption;
 use crate::findings::{Level, ReportedFinding, Topic};
-use crate::inputs::shared_folders;
-use crate::inputs::shown::listing;
-use crate::inputs::stated::IGNORED_KEY;
+use from_stack::inputs::shared_folders;
+use from_stack::inputs::shown::listing;
+use from_stack::inputs::stated::IGNORED_KEY;
 use crate::plan::{PlanReport, merged};
-use crate::words::{Names, distinct, list, plain};
+use from_stack::words::{Names, distinct, list, plain};
 
 /// The most characters of the names of unknown values without details.
 const NAMES_WIDTH: usize = 45;

@@ -2,8 +2,8 @@
 use super::services::SERVICES_MAX;
 use super::{Detail, findings, fold};
 use crate::plan::PlanReport;
-use crate::trial::what_if::{ENDS_AT_ONCE, WhatIf};
-use crate::words::span;
+use from_stack::trial::what_if::{ENDS_AT_ONCE, WhatIf};
+use from_stack::words::span;
 use reports::document::{Block, Language};
 
 /// The details, each part after an empty line.

@@ -10,8 +10,8 @@ use super::standing::by_kind;
 use crate::findings::{Advice, Kind, Level, ReportedFinding, Setting, Topic, in_words, kinds};
 use crate::plan::PlanReport;
 use crate::render::sarif::Rule;
-use crate::trial::NodeReason;
-use crate::words::{grouped, list, plain, span};
+use from_stack::trial::NodeReason;
+use from_stack::words::{grouped, list, plain, span};
 use reports::document::{Alert, Block, Document, Entry, Language, Region, Span};
 
 /// How many groups of findings are printed in full without details, and how many findings of each.

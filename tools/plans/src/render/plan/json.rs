@@ -2,13 +2,14 @@
 use reports::formats::obstacles::breakdown_json;
 use scenarios::sites::Site;
 use serde_json::{Map, Value, json};
+use reports::formats::sites::site_json;
 
-use crate::assumption::Assumption;
-use crate::fields::Field;
+use from_stack::assumption::Assumption;
+use from_stack::fields::Field;
 use crate::findings::{Advice, ReportedFinding, Setting};
 use crate::plan::{Plan, PlanReport, PlanSet};
-use crate::trial::{NodeReason, RequestLoss, ServicePlan, WhatIf};
-use crate::words::distinct;
+use from_stack::trial::{NodeReason, RequestLoss, ServicePlan, WhatIf};
+use from_stack::words::distinct;
 
 impl Plan {
     /// The plan as one JSON object. `docs/reference/formats.md` lists its keys.
@@ -75,7 +76,7 @@ impl PlanReport {
             },
             "services": plan.services.iter().map(|service| service_json(self, service)).collect::<Vec<_>>(),
             "intended_services": self.intended.iter().map(|service| service_json(self, service)).collect::<Vec<_>>(),
-            "sites": self.sites.as_ref().map(|list| list.sites.iter().map(Site::to_json).collect::<Value>()),
+            "sites": self.sites.as_ref().map(|list| list.sites.iter().map(site_json).collect::<Value>()),
             "left_out": self.sites.as_ref().map(|list| &list.left_out),
             "new_networks": plan.new_networks,
             "ignored_keys": plan.ignored_keys,

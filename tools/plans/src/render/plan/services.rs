@@ -2,10 +2,10 @@
 use reports::{Tone, counted, plural};
 
 use super::Detail;
-use crate::fields::{Change, Field, RENEWED};
+use from_stack::fields::{Change, Field, RENEWED};
 use crate::plan::PlanReport;
-use crate::trial::{Action, End, Ending, ServicePlan};
-use crate::words::list;
+use from_stack::trial::{Action, End, Ending, ServicePlan};
+use from_stack::words::list;
 use reports::document::{self, Block, Span};
 
 /// How many settings of a service are listed without details.
@@ -28,7 +28,7 @@ pub(super) fn table(report: &PlanReport, detail: Detail) -> Vec<Block> {
         },
         name: service.name.clone(),
         effect: effect(report, service),
-        lines: service.change_lines(detail),
+        lines: change_lines(service, detail),
     };
     let rows_max = if detail == Detail::Everything { usize::MAX } else { SERVICES_MAX };
     let more = changed.len().saturating_sub(rows_max) as u64;
@@ -57,96 +57,94 @@ fn effect(report: &PlanReport, service: &ServicePlan) -> String {
         Some(Ending::PausedRollback) => "the rollback pauses",
         Some(Ending::Refused { may_be_reached: true }) if is_deployed => "may be deployed first",
         Some(Ending::Refused { may_be_reached: false }) => "not deployed",
-        Some(Ending::Run(_) | Ending::Refused { .. }) | None => return service.tasks(),
+        Some(Ending::Run(_) | Ending::Refused { .. }) | None => return tasks(service),
     };
     words.to_owned()
 }
 
-impl ServicePlan {
     /// `3 of 3 tasks replaced, one by one`
-    fn tasks(&self) -> String {
-        let old_tasks = self.before();
-        match self.action {
-            Action::Create => return counted(self.new, "task"),
-            Action::Remove => return format!("{} stopped", counted(self.stopped, "task")),
-            Action::Orphan => return format!("{} kept", counted(self.kept, "task")),
+    fn tasks(service: &ServicePlan) -> String {
+        let old_tasks = service.before();
+        match service.action {
+            Action::Create => return counted(service.new, "task"),
+            Action::Remove => return format!("{} stopped", counted(service.stopped, "task")),
+            Action::Orphan => return format!("{} kept", counted(service.kept, "task")),
             Action::Update | Action::None => {}
         }
-        if !self.converges && self.stopped > 0 && self.replaced + self.new == 0 {
-            let stop = plural(self.stopped, "stops", "stop");
-            return format!("{} of {} {stop}, no new one stays up", self.stopped, counted(old_tasks, "task"));
+        if !service.converges && service.stopped > 0 && service.replaced + service.new == 0 {
+            let stop = plural(service.stopped, "stops", "stop");
+            return format!("{} of {} {stop}, no new one stays up", service.stopped, counted(old_tasks, "task"));
         }
-        if !self.converges && old_tasks + self.new == 0 {
+        if !service.converges && old_tasks + service.new == 0 {
             return "no task lasts".to_owned();
         }
         let mut parts = Vec::new();
-        let has_new_task_spec = self.fields.iter().any(|field| field.replaces_tasks);
-        if self.replaced > 0 || has_new_task_spec && self.stopped == 0 {
-            let pace = match self.parallelism {
-                _ if old_tasks < 2 || !has_new_task_spec || self.replaced == 0 => String::new(),
+        let has_new_task_spec = service.fields.iter().any(|field| field.replaces_tasks);
+        if service.replaced > 0 || has_new_task_spec && service.stopped == 0 {
+            let pace = match service.parallelism {
+                _ if old_tasks < 2 || !has_new_task_spec || service.replaced == 0 => String::new(),
                 1 => ", one by one".to_owned(),
                 0 => ", all at once".to_owned(),
                 many if many >= old_tasks => ", all at once".to_owned(),
                 many => format!(", {many} at a time"),
             };
-            parts.push(format!("{} of {} replaced{pace}", self.replaced, counted(old_tasks, "task")));
+            parts.push(format!("{} of {} replaced{pace}", service.replaced, counted(old_tasks, "task")));
         }
-        if self.stopped > 0 {
-            parts.push(format!("{} of {} stopped", self.stopped, counted(old_tasks, "task")));
+        if service.stopped > 0 {
+            parts.push(format!("{} of {} stopped", service.stopped, counted(old_tasks, "task")));
         }
-        if self.new > 0 {
-            parts.push(format!("{} added", counted(self.new, "task")));
+        if service.new > 0 {
+            parts.push(format!("{} added", counted(service.new, "task")));
         }
         if parts.is_empty() { "no task replaced".to_owned() } else { parts.join(", ") }
     }
 
     /// The last column of its row: the settings that differ, or where a new service runs.
-    fn change_lines(&self, detail: Detail) -> Vec<Vec<Span>> {
+    fn change_lines(service: &ServicePlan, detail: Detail) -> Vec<Vec<Span>> {
         let line = |words: String| vec![Span::Words(words)];
-        if self.action == Action::Create {
-            return self.placement_lines().into_iter().map(line).collect();
+        if service.action == Action::Create {
+            return placement_lines(service).into_iter().map(line).collect();
         }
         let fields_max = if detail == Detail::Everything { usize::MAX } else { FIELDS_MAX };
         let mut lines: Vec<Vec<Span>> =
-            self.fields.iter().take(fields_max).map(|field| field.line(detail)).collect();
-        if self.fields.len() > fields_max {
+            service.fields.iter().take(fields_max).map(|field| field_line(field, detail)).collect();
+        if service.fields.len() > fields_max {
             lines.push(line(format!(
                 "and {} more ({})",
-                self.fields.len() - fields_max,
+                service.fields.len() - fields_max,
                 detail.flags_for_all()
             )));
         }
         lines.extend(
-            (self.action == Action::Remove && detail.is_comment()).then(|| line("removed".to_owned())),
+            (service.action == Action::Remove && detail.is_comment()).then(|| line("removed".to_owned())),
         );
         lines
     }
 
     /// Where its tasks run, and its ports: `on two of w1, w2, w3`, `port 80`.
-    fn placement_lines(&self) -> Vec<String> {
+    fn placement_lines(service: &ServicePlan) -> Vec<String> {
         const NUMBERS: [&str; 6] = ["none", "one", "two", "three", "four", "five"];
-        let tasks = usize::try_from(self.new).unwrap_or(usize::MAX);
-        let place = match self.nodes.len() {
-            nodes if nodes <= tasks || tasks == 0 => format!("on {}", list(&self.nodes)),
-            _ if self.eligible > 5 => format!("on {tasks} of {} nodes", self.eligible),
-            _ => format!("on {} of {}", NUMBERS.get(tasks).unwrap_or(&"some"), self.nodes.join(", ")),
+        let tasks = usize::try_from(service.new).unwrap_or(usize::MAX);
+        let place = match service.nodes.len() {
+            nodes if nodes <= tasks || tasks == 0 => format!("on {}", list(service: &ServicePlan.nodes)),
+            _ if service.eligible > 5 => format!("on {tasks} of {} nodes", service.eligible),
+            _ => format!("on {} of {}", NUMBERS.get(tasks).unwrap_or(&"some"), service.nodes.join(", ")),
         };
-        let ports: Vec<String> = self.ports.iter().map(u16::to_string).collect();
+        let ports: Vec<String> = service.ports.iter().map(u16::to_string).collect();
         let noun = plural(ports.len() as u64, "port", "ports");
         let ports = (!ports.is_empty()).then(|| format!("{noun} {}", list(&ports)));
-        (!self.nodes.is_empty()).then_some(place).into_iter().chain(ports).collect()
+        (!service.nodes.is_empty()).then_some(place).into_iter().chain(ports).collect()
     }
-}
 
-impl Field {
+
     /// Its path, followed by `web:1.4 -> web:1.5`, `added: s_golf`, or just `changed`.
-    fn line(&self, detail: Detail) -> Vec<Span> {
+    fn field_line(field: &Field, detail: Detail) -> Vec<Span> {
         let words = |text: &str| Span::Words(text.to_owned());
         let code = |text: &str| Span::Code(text.to_owned());
         let (gap, arrow) = if detail.is_comment() { (" ", " → ") } else { ("  ", " -> ") };
-        let mut line = vec![code(&self.path), words(gap)];
-        match (&self.values, self.change, self.items().filter(|items| items.kept + items.edited.len() > 0)) {
-            (None, ..) => line.push(words(self.change.name())),
+        let mut line = vec![code(field: &Field.path), words(gap)];
+        match (field: &Field.values, field.change, field.items().filter(|items| items.kept + items.edited.len() > 0)) {
+            (None, ..) => line.push(words(field.change.name())),
             (Some((_, new)), Change::Added, _) => line.extend([words("added: "), code(new)]),
             (Some((old, _)), Change::Removed, _) => {
                 line.extend([words("removed (was "), code(old), words(")")])
@@ -171,4 +169,4 @@ impl Field {
         }
         line
     }
-}
+

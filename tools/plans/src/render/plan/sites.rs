@@ -2,10 +2,11 @@
 use reports::document::Block;
 use reports::locale::Locale;
 use sim_core::kernel::{SortIndirect, SortedSet};
+use reports::wording::sites::site_sentences;
 
 use super::Detail;
 use crate::plan::PlanReport;
-use crate::words::{key, shortened};
+use from_stack::words::{key, shortened};
 
 /// The most sites without details.
 const SITES_MAX: usize = 3;
@@ -16,7 +17,7 @@ pub(super) fn paragraph(report: &PlanReport, detail: Detail) -> Option<Block> {
     let mut list = report.sites.clone()?;
     let stack = &report.plan.stack;
     if detail == Detail::Everything {
-        return Some(Block::plain(list.sentences(stack, usize::MAX, Locale::ENGLISH).join(" ")));
+        return Some(Block::plain(site_sentences(&list, stack, usize::MAX, Locale::ENGLISH).join(" ")));
     }
     let is_obvious = list.left_out.is_empty() && list.sites.iter().all(|site| site.parts().count() == 1);
     if is_obvious || list.sites.is_empty() || !report.plan.changes() || report.is_refused() {
@@ -26,6 +27,6 @@ pub(super) fn paragraph(report: &PlanReport, detail: Detail) -> Option<Block> {
         report.changed_services().iter().map(|service| service.name.as_str()).collect();
     list.sites
         .sort_indirect_by_key(|site| !site.parts().flatten().any(|name| changed.contains(key(stack, name))));
-    let sentences = list.sentences(stack, SITES_MAX, Locale::ENGLISH);
+    let sentences = site_sentences(&list, stack, SITES_MAX, Locale::ENGLISH);
     Some(Block::plain(sentences.iter().map(|sentence| shortened(sentence)).collect::<Vec<_>>().join(" ")))
 }

@@ -5,8 +5,8 @@ use sim_core::kernel::{SortIndirect, SimDuration};
 use super::summary::{ASSUMED_NODES, ASSUMED_TIMES};
 use crate::findings::{ReportedFinding, Setting, Topic, kinds, summarize_settings};
 use crate::plan::PlanReport;
-use crate::trial::{ServicePlan, WhatIf, what_if};
-use crate::words::{distinct, full_list, grouped, list, span};
+use from_stack::trial::{ServicePlan, WhatIf, what_if};
+use from_stack::words::{distinct, full_list, grouped, list, span};
 
 /// The most kinds of pre-existing findings that one part of the line names.
 const KINDS_MAX: usize = 3;

@@ -3,11 +3,11 @@ use reports::{counted, plural};
 
 use super::{Detail, findings, standing};
 use crate::findings::{Level, ReportedFinding, Topic, kinds};
-use crate::inputs::stated::HOW_TO_STATE;
+use from_stack::inputs::stated::HOW_TO_STATE;
 use crate::plan::further_trials::SINGLE_NODE;
 use crate::plan::{PlanReport, is_calm};
-use crate::trial::{Action, End, Ending, ServicePlan};
-use crate::words::{full_list, list, plain, shortened, span, spans};
+use from_stack::trial::{Action, End, Ending, ServicePlan};
+use from_stack::words::{full_list, list, plain, shortened, span, spans};
 use reports::document::Block;
 
 /// What follows a figure that rests on times which no input gives.

@@ -1,8 +1,8 @@
 //! The incidents and recoveries of a report as HTML: the worst in full, the others in a table. Each links to the player.
 use std::ops::Range;
 
-use sim_core::model::obstacle::ObstacleKind;
 use sim_core::kernel::SimTime;
+use sim_core::model::obstacle::ObstacleKind;
 
 use super::{Writer, sentences, tables};
 use crate::formats::document::html::escape;

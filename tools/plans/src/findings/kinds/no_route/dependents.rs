@@ -6,7 +6,7 @@ use sim_core::model::ProxyProblem::MissingReference;
 use super::subject;
 use crate::findings::reach::{Layout, Routed, full_name};
 use crate::findings::{Failing, ReportedFinding};
-use crate::words::{Names, distinct, list, plain};
+use from_stack::words::{Names, distinct, list, plain};
 
 /// The other services that refer to a definition of `owner` which the proxy misses, each with the name of the
 /// definition.

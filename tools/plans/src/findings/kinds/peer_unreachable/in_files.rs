@@ -6,7 +6,7 @@ use sim_core::model::command::ServiceCreate;
 use super::{Flaw, KIND, Mention, MentionCheck, share_network};
 use crate::findings::reach::{Layout, full_name};
 use crate::findings::{Level, ReportedFinding};
-use crate::inputs::SourceView;
+use from_stack::inputs::SourceView;
 
 /// The findings about hosts in configuration files, each with the full names of the caller and the callee. They are
 /// warnings, as a program may not use all of a file.

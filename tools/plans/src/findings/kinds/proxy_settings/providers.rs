@@ -5,8 +5,8 @@ use sim_core::model::{ProxyProblem, ServiceMode};
 use super::{Flaw, ProxyCheck};
 use crate::findings::reach::{LabelPlace, Routed, full_name};
 use crate::findings::{Level, claim};
-use crate::inputs::assumed::eligible;
-use crate::words::list;
+use from_stack::inputs::assumed::eligible;
+use from_stack::words::list;
 
 impl ProxyCheck<'_> {
     /// Reports that the proxy lacks the provider for Swarm, if services need that or may.
