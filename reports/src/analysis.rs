@@ -36,6 +36,7 @@ pub mod lasting;
 pub mod latency_sources;
 pub(crate) mod leaderless;
 pub mod leadership;
+pub mod level;
 pub(crate) mod lifetimes;
 pub mod load_files;
 pub mod losses;

@@ -9,6 +9,7 @@ pub(crate) mod constraint_sets;
 pub mod controllers;
 pub(crate) mod data;
 pub(crate) mod deadlocks;
+pub mod display;
 pub mod entries;
 pub(crate) mod failure_details;
 pub mod fault_groups;

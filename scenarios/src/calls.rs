@@ -67,6 +67,7 @@ pub struct Call {
 pub struct Directory<'a>(SortedMap<String, Vec<&'a ServiceCreate>>);
 
 impl<'a> Directory<'a> {
+    /// The names and aliases of these services.
     pub fn of(services: &[&'a ServiceCreate]) -> Self {
         let mut by_name: SortedMap<String, Vec<&ServiceCreate>> = SortedMap::new();
         for service in services {
@@ -90,6 +91,7 @@ impl<'a> Directory<'a> {
 }
 
 /// The calls among these services, by caller. Of several variables with the same host and port, the first one counts.
+/// The names and aliases of these services.
 pub fn of(services: &[&ServiceCreate]) -> Vec<Call> {
     let directory = Directory::of(services);
     let mut calls: Vec<Call> = Vec::new();

@@ -1,7 +1,7 @@
 //! The controllers that a scenario declares: where they live, when they run, and where they are interrupted.
 use reports::analysis::controllers::{Interruption, LoggedRequest, RequestSummary};
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::{HostId, Setup};
+use sim_core::model::HostId;
 
 use crate::error::Location;
 

@@ -6,7 +6,7 @@ use reports::analysis::untested::{Untested, UntestedKind};
 use reports::locale::Locale;
 use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::model::setup::Stimulus;
-use sim_core::model::{DockerCommand, Fault, HostId, Setup};
+use sim_core::model::{DockerCommand, Fault, HostId};
 use stacks::StackFile;
 
 use crate::Scenario;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::model::setup::{Stimulus, TimelineEntry};
-use sim_core::model::{Fault, HostId, Place, Setup};
+use sim_core::model::{Fault, HostId, Setup};
 use sim_core::{Keep, Simulation};
 
 use crate::Cluster;

@@ -118,14 +118,12 @@ impl KnownImage {
     }
 
     /// The key `health` of its entry, if the image has a health check of its own.
-    #[doc(hidden)]
     #[must_use]
     pub fn own_health_check(&self) -> Option<&Value> {
         self.entry["image"].get("health")
     }
 
     /// True if the image is mostly used as a cache, and this container does not ask for an append-only file.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_cache_in(&self, container: &ContainerSpec) -> bool {
         let words = container.command.iter().chain(&container.args).flat_map(|word| word.split_whitespace());

@@ -101,19 +101,16 @@ impl Lab {
     }
 
     /// Lets `why` explain nothing from now on, for a mission whose past is to be found out.
-    #[doc(hidden)]
     pub fn hide_past(&mut self) {
         self.player.hide_past();
     }
 
     /// True if [`Lab::try_enter`] runs the lines.
-    #[doc(hidden)]
     pub fn enter_within(&mut self, more: u64, text: &str) -> bool {
         self.try_enter(more, text).is_some()
     }
 
     /// Runs lines unless they ask for `more` tasks than there are now. `None` if they do; the session is then of no use.
-    #[doc(hidden)]
     pub fn try_enter(&mut self, more: u64, text: &str) -> Option<Vec<Exchange>> {
         self.player.limit_tasks(more);
         let exchanges = self.enter(text, &Client::without_files());
@@ -139,7 +136,6 @@ impl Lab {
 
     /// Runs lines until they end or `interrupt` is set, and resets that flag. Returns the lines that have ended, and their
     /// exchanges. An interrupted statement is undone, because no scenario could repeat half of it.
-    #[doc(hidden)]
     pub fn enter_interruptibly<'a>(
         &mut self,
         mut text: &'a str,
@@ -167,7 +163,6 @@ impl Lab {
     }
 
     /// Runs lines as [`Lab::enter`] does, and reports its progress between their statements.
-    #[doc(hidden)]
     pub fn enter_with_progress(
         &mut self,
         text: &str,
@@ -186,7 +181,6 @@ impl Lab {
     }
 
     /// The commands that [`Lab::enter`] would run for a text, each with its host. The session does not change.
-    #[doc(hidden)]
     #[must_use]
     pub fn extract(
         &self,
@@ -201,7 +195,6 @@ impl Lab {
 
     /// The first line of each statement of the last text that the lab could not run, although a real machine may. What docker
     /// itself refuses is not among them.
-    #[doc(hidden)]
     #[must_use]
     pub fn not_understood(&self) -> &[String] {
         &self.player.shell.not_understood
@@ -244,7 +237,6 @@ impl Lab {
     }
 
     /// What another thread needs to save the session while its next lines run.
-    #[doc(hidden)]
     #[must_use]
     pub fn draft(&self) -> &Draft {
         &self.draft

@@ -118,13 +118,11 @@ impl Cluster {
     }
 
     /// See [`Simulation::omit_routing`].
-    #[doc(hidden)]
     pub fn omit_routing(&mut self) {
         self.parts_mut().0.omit_routing();
     }
 
     /// See [`Simulation::allow_fast_forward`].
-    #[doc(hidden)]
     pub fn allow_fast_forward(&mut self) {
         self.parts_mut().0.allow_fast_forward();
     }

@@ -44,7 +44,6 @@ use self::reader::{Reader, number};
 pub(crate) use self::scripts::{Script, ScriptEntry, Scripts};
 pub(crate) use self::timeline::selected;
 use self::timeline::{KnownServices, PlannedRun, ResolvedTimeline};
-use crate::controllers::DeclaredController;
 use crate::error::{NameKind, Problem, ScenarioErrors};
 use crate::expect::budget::error_budgets;
 use crate::expect::named_times;

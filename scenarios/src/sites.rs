@@ -29,6 +29,7 @@ use crate::profile::{Clue, Data, data_of};
 /// The sites of some services.
 #[derive(Clone, Debug, Default)]
 pub struct SiteModel {
+    /// The sites, and the services that are part of none.
     pub list: SiteList,
     /// The published ports and then the routes, also those of proxies that are no site themselves.
     pub entrances: Vec<Source>,
@@ -40,7 +41,6 @@ pub struct SiteModel {
     /// The services that answer for sites which are assumed to have no users but administrators.
     admin_tools: SortedSet<String>,
     /// The calls to services with 0 replicas, which are assumed not to be needed.
-    #[doc(hidden)]
     pub calls_to_stopped: Vec<calls::Call>,
 }
 
@@ -51,6 +51,7 @@ pub enum Importance {
     NotNeeded,
     /// A site is only assumed to need it.
     Assumed,
+    /// A site is known to need it.
     Needed,
 }
 
@@ -125,6 +126,7 @@ impl SiteModel {
         self.dependencies.callers(service)
     }
 
+    /// How much the sites need a service.
     pub fn importance(&self, service: &str) -> Importance {
         let mut importance = Importance::NotNeeded;
         for site in &self.list.sites {
@@ -140,7 +142,6 @@ impl SiteModel {
     }
 
     /// True if some sites need a service, and all of them are assumed to be for administrators.
-    #[doc(hidden)]
     pub fn serves_only_admins(&self, service: &str) -> bool {
         let needs_it = |site: &&Site| site.parts().flatten().any(|name| name == service);
         let needing: Vec<&Site> = self.list.sites.iter().filter(needs_it).collect();

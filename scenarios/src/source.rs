@@ -20,6 +20,7 @@ pub struct SourceText<'a> {
 }
 
 impl<'a> SourceText<'a> {
+    /// The text of a file, with the name by which errors call it.
     pub fn new(name: &'a str, text: &'a str) -> Self {
         SourceText { name, text, shared: FileText(Some(text.into())) }
     }

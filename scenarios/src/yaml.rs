@@ -16,7 +16,9 @@ const DEPTH_MAX: usize = limits::YAML_DEPTH.max as usize;
 /// The place of a value. Lines and columns start at 1, bytes at 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct YamlPosition {
+    /// Its first line.
     pub line: usize,
+    /// Its first character in that line.
     pub column: usize,
     /// The first byte, and the one after the last.
     pub bytes: (usize, usize),
@@ -27,7 +29,9 @@ pub struct YamlPosition {
 /// A value and its place.
 #[derive(Clone, Debug, Default)]
 pub struct Spanned<T> {
+    /// The value.
     pub value: T,
+    /// Where it is in its file.
     pub at: YamlPosition,
 }
 
@@ -36,6 +40,7 @@ pub type YamlNode = Spanned<YamlValue>;
 /// The entries of a table, in the order of the file.
 pub type YamlEntries = Vec<(Spanned<String>, YamlNode)>;
 
+/// A value of a document. A scalar has no type until a key asks for one.
 #[derive(Clone, Debug, Default)]
 pub enum YamlValue {
     /// Nothing, `~` or `null`.
@@ -43,7 +48,9 @@ pub enum YamlValue {
     Empty,
     /// A scalar, with quotes and escapes resolved.
     Text(String),
+    /// A sequence.
     List(Vec<YamlNode>),
+    /// A mapping.
     Table(YamlEntries),
 }
 
@@ -168,6 +175,7 @@ impl Size {
 
 #[derive(Debug)]
 enum OpenKind {
+    /// A sequence.
     List(Vec<YamlNode>),
     Table {
         entries: YamlEntries,

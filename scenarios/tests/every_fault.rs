@@ -10,7 +10,7 @@ use scenarios::runner::{NoRunObserver, RunOptions, run};
 use scenarios::{Scenario, ScenarioOptions};
 use sim_core::kernel::SimTime;
 use sim_core::metrics::Label;
-use sim_core::model::{Fault, IdMap, Setup};
+use sim_core::model::{Fault, Setup};
 use sim_core::{Keep, NoObserver, Simulation};
 
 /// The faults of one run, and the subject about which `why` has to name the first of them. m1 leads, `web.1` runs on w1,

@@ -240,8 +240,8 @@ fn the_report_says_what_was_read() {
 #[test]
 fn the_settings_of_kubernetes_survive_a_load_file() {
     let mut scenario = parse("rates: load.csv", b"0s,1\n").expect("it is valid");
-    let mut settings = scenarios::kubernetes::Settings::default();
-    settings.toleration = Some(SimTime::from_secs(7).since(SimTime::ZERO));
+    let toleration = Some(SimTime::from_secs(7).since(SimTime::ZERO));
+    let settings = scenarios::kubernetes::Settings { toleration, ..Default::default() };
     scenario.setup.changed_kubernetes = Some(settings);
     assert_eq!(scenarios::kubernetes::Settings::of(&scenario.setup), settings);
 }

@@ -140,7 +140,7 @@ pub fn rejection(setup: &Setup, container: &ContainerSpec) -> Option<(ProxyProbl
 }
 
 /// True if there is such a reason.
-pub(crate) fn is_rejected(input: &crate::model::Setup, container: &ContainerSpec) -> bool {
+pub(crate) fn is_rejected(input: &Setup, container: &ContainerSpec) -> bool {
     let proxy = input.proxy_of(&container.image);
     proxy.is_some_and(|proxy| program(proxy, container).rejection().is_some())
 }

@@ -88,7 +88,7 @@ fn findings(scenario: &Scenario, outcome: &RunOutcome) -> Vec<String> {
         lines.push(format!("{level}: {kind} of {service}, {count} times, lasting {is_lasting}, after {entry:?}, {exception:?}"));
     }
     for remedy in find_repairs(scenario, outcome, &mut RepairTrial::run).0 {
-        let note = remedy.losses.repair_note().expect("a repair has a note");
+        let note = remedy.repair.expect("a repair has a note");
         let subject = if let RepairSubject::Anomaly(kind, _) = note.subject { kind } else { "setback" };
         lines.push(match note.verdict {
             RepairVerdict::Tested { effect, .. } => {

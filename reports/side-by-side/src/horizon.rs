@@ -1,5 +1,4 @@
 //! How long both systems run. Most scenarios are written for Swarm, and end before the timers of Kubernetes do.
-use std::sync::Arc;
 
 use kubernetes::Fact;
 use kubernetes::fact::{NodeEvent, PodEvent, Progress, WorkloadEvent};

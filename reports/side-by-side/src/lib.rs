@@ -23,8 +23,6 @@ mod verdict;
 mod why;
 mod words;
 
-use std::sync::Arc;
-
 use kubernetes::Outcome;
 pub use kubernetes::setup::{Amount, Budget};
 use reports::progress;

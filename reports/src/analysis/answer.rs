@@ -20,7 +20,7 @@ use sim_core::model::{CommandId, NodeId, NodeState, ServiceId, ServiceMode};
 pub use self::claims::{Claim, ClaimSubject};
 pub(crate) use self::commands::CommandRun;
 pub(crate) use self::events::{EventKind, KeyEvent};
-pub(crate) use self::findings::{Finding, RootCause, Severity, WarningTopic};
+pub(crate) use self::findings::{Finding, RootCause, WarningTopic};
 pub(crate) use self::fixes::{Fix, Repairs};
 use self::grouping::Harms;
 use crate::Run;

@@ -34,7 +34,7 @@ impl StaleBackends {
         }
         let mut ends = SortedMap::<NodeBackend, SortedSet<SimTime>>::new();
         for record in &recording.facts {
-            for backend in dropped_backends(record, &failures, recording) {
+            for backend in dropped_backends(record, &failures) {
                 ends.entry(backend).or_default().insert(record.time);
             }
         }
@@ -81,7 +81,7 @@ pub(crate) fn drop_times(
     let first = used.values().min().copied().unwrap_or_default();
     let mut dropped = SortedMap::new();
     for record in &recording.facts[recording.facts.partition_point(|record| record.time < first)..] {
-        for backend in dropped_backends(record, used, recording) {
+        for backend in dropped_backends(record, used) {
             if used[&backend] <= record.time {
                 dropped.entry(backend).or_insert(record.time);
             }
@@ -100,11 +100,7 @@ pub(crate) fn stale(failed: &RequestsFailed) -> Option<NodeBackend> {
 }
 
 /// The backends to which a node sends no new connections after a fact.
-fn dropped_backends<T>(
-    record: &FactRecord,
-    failures: &SortedMap<NodeBackend, T>,
-    recording: &Recording,
-) -> Vec<NodeBackend> {
+fn dropped_backends<T>(record: &FactRecord, failures: &SortedMap<NodeBackend, T>) -> Vec<NodeBackend> {
     // A host has no backends after it has lost power, or when a new engine starts.
     if let Some(Fault::Crash { hosts } | Fault::LoseDisk { hosts } | Fault::Restart { hosts }) =
         record.fact.fault()

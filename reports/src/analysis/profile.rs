@@ -1,8 +1,6 @@
 //! The profile of a service: what kind of program it is, each part with its evidence. `scenarios-core` derives it.
-use sim_core::kernel::SortedMap;
 pub use sim_core::model::setup::statements::{Data, Role, Schedule, Statement, Statements};
 use sim_core::model::spec::Mount;
-use sim_core::model::{ServiceSpec, Setup};
 
 /// What kind of program a service is.
 #[derive(Clone, Debug, PartialEq, Eq)]

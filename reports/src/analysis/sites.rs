@@ -3,9 +3,8 @@ pub mod availability;
 pub mod fixes;
 
 use sim_core::View;
-use sim_core::kernel::SortedSet;
 pub use sim_core::model::setup::sites::{Need, Site, SiteList};
-use sim_core::model::{DataCertainty, DataCopy, Setup};
+use sim_core::model::{DataCertainty, DataCopy};
 
 use crate::analysis::mounts::MountUse;
 

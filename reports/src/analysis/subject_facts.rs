@@ -39,12 +39,11 @@ fn concerns(record: &FactRecord, subject: Subject, causes: &Causes<'_>) -> bool 
     match subject {
         Subject::Host(host) => {
             let is_node = |node| recording.census.node(node).is_some_and(|entry| entry.host == host);
-            concerns_host(record, host, &recording.census)
-                || moves_task(&record.fact, &recording.census, is_node)
+            concerns_host(record, host) || moves_task(&record.fact, &recording.census, is_node)
         }
         Subject::Node(node) => {
             let entry = recording.census.node(node);
-            entry.is_some_and(|entry| concerns_host(record, entry.host, &recording.census))
+            entry.is_some_and(|entry| concerns_host(record, entry.host))
                 || moves_task(&record.fact, &recording.census, |other| other == node)
         }
         Subject::Command(_) => {
@@ -56,7 +55,7 @@ fn concerns(record: &FactRecord, subject: Subject, causes: &Causes<'_>) -> bool 
     }
 }
 
-fn concerns_host(record: &FactRecord, host: HostId, objects: &ObjectIndex) -> bool {
+fn concerns_host(record: &FactRecord, host: HostId) -> bool {
     let is_hit = record.fact.fault().is_some_and(|fault| fault.hosts().contains(&host));
     is_hit || record.fact.subject() == Subject::Host(host)
 }

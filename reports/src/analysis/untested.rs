@@ -78,6 +78,7 @@ impl UntestedKind {
 }
 
 impl Untested {
+    /// What was not tested, where the file declares it, and how to get it tested.
     #[must_use]
     pub fn new(
         kind: UntestedKind,

@@ -10,7 +10,7 @@ pub(crate) use self::long::availability_lead;
 pub use self::short::{ShortForm, failure_causes, short_report};
 use crate::analysis::answer::{Finding, Lead, RootCause};
 use crate::analysis::run::is_long_run;
-use crate::formats::document::report::{FindingEntry, Part, RecoveryEntry, Section, Topic};
+use crate::formats::document::{Block, Incident, RecoveryEntry, Section, Topic};
 use crate::formats::services::{key_figures, services_table};
 use crate::say;
 use crate::wording::answer::{AnswerWords, Emphasis};
@@ -53,28 +53,30 @@ pub(crate) fn summary_sections(words: &AnswerWords<'_>, style: ReportStyle) -> V
     // A page names the topics instead.
     let mut title = Text::new();
     title.section(&say!(locale, "report-summary"));
-    let lead = Part::Line(Tone::Heading, words.capitalized(&words.lead()));
+    let lead = Block::Line(Tone::Heading, words.capitalized(&words.lead()));
     let mut sections =
-        vec![Section::new(Topic::Lead, vec![Part::TerminalOnly(title), Part::Nested(vec![lead])])];
+        vec![Section::new(Topic::Lead, vec![Block::TerminalOnly(title), Block::Nested(vec![lead])])];
 
     let mut parts = findings(words, room, Emphasis::Count);
     let recoveries = recoveries(words);
     let hidden = recoveries.len().saturating_sub(room.events);
-    parts.push(Part::Recoveries(recoveries.into_iter().take(room.events).collect()));
-    parts.extend((hidden > 0).then(|| Part::faint(say!(locale, "overview-more-recoveries", count = hidden))));
+    parts.push(Block::Recoveries(recoveries.into_iter().take(room.events).collect()));
+    parts.extend(
+        (hidden > 0).then(|| Block::faint_line(say!(locale, "overview-more-recoveries", count = hidden))),
+    );
     sections.push(Section::continued(Topic::Incidents, parts));
 
     let rows: Vec<_> = answer.services.iter().filter(|row| row.is_worth_a_row()).collect();
-    sections.push(Section::new(Topic::Figures, vec![Part::Figures(key_figures(&rows, locale))]));
-    let mut notes: Vec<Part> = words
+    sections.push(Section::new(Topic::Figures, vec![Block::Figures(key_figures(&rows, locale))]));
+    let mut notes: Vec<Block> = words
         .work()
         .into_iter()
         .take(room.notes)
         .chain(figures(answer.run, style))
-        .map(Part::plain)
+        .map(Block::line)
         .collect();
     if style.details && !rows.is_empty() {
-        notes.push(Part::Table(services_table(&rows, locale)));
+        notes.push(Block::Grid(services_table(&rows, locale)));
     }
     sections.push(Section::continued(Topic::Services, notes));
     sections
@@ -82,7 +84,7 @@ pub(crate) fn summary_sections(words: &AnswerWords<'_>, style: ReportStyle) -> V
 
 /// The blocks of the findings and the warnings, and a line that counts those without room. `first` is the emphasis of the
 /// first block, which may stand below a sentence about it.
-fn findings(words: &AnswerWords<'_>, room: Room, first: Emphasis) -> Vec<Part> {
+fn findings(words: &AnswerWords<'_>, room: Room, first: Emphasis) -> Vec<Block> {
     let (all, locale) = (&words.answer.findings, words.locale);
     let mut entries = Vec::new();
     for (rank, finding) in all.iter().take(room.findings).enumerate() {
@@ -95,14 +97,16 @@ fn findings(words: &AnswerWords<'_>, room: Room, first: Emphasis) -> Vec<Part> {
     }
     let warnings = words.warnings();
     let hidden = all.len() - entries.len() + warnings.len().saturating_sub(room.notes);
-    let mut parts = vec![Part::Findings(entries)];
-    parts.extend(warnings.into_iter().take(room.notes).map(Part::Warning));
-    parts.extend((hidden > 0).then(|| Part::faint(say!(locale, "answer-more-findings", count = hidden))));
+    let mut parts = vec![Block::Incidents(entries)];
+    parts.extend(warnings.into_iter().take(room.notes).map(|warning| Block::Warning(warning.finding)));
+    parts.extend(
+        (hidden > 0).then(|| Block::faint_line(say!(locale, "answer-more-findings", count = hidden))),
+    );
     parts
 }
 
 /// The first findings that no table of downtime and requests shows.
-pub(crate) fn further_findings(words: &AnswerWords<'_>, count: usize) -> Vec<FindingEntry> {
+pub(crate) fn further_findings(words: &AnswerWords<'_>, count: usize) -> Vec<Incident> {
     let further = words.answer.findings.iter().filter(|finding| {
         !finding.anomalies.is_empty() || matches!(finding.root, RootCause::Data(_) | RootCause::NoQuorum)
     });
@@ -110,17 +114,17 @@ pub(crate) fn further_findings(words: &AnswerWords<'_>, count: usize) -> Vec<Fin
 }
 
 /// A finding in words, with the recoveries of its incidents.
-pub(crate) fn finding_entry(words: &AnswerWords<'_>, finding: &Finding, emphasis: Emphasis) -> FindingEntry {
+pub(crate) fn finding_entry(words: &AnswerWords<'_>, finding: &Finding, emphasis: Emphasis) -> Incident {
     let text = words.finding(finding, emphasis);
     let recoveries = words.answer.recoveries_of(finding).into_iter().take(MAJOR_MAX);
-    FindingEntry {
+    Incident {
         period: finding.period.clone(),
         began: words.moment(finding.period.start),
         cause: text.why.first().cloned().unwrap_or_default(),
         cost: text.headline.clone(),
         recoveries: recoveries.map(|recovery| words.obstacles().recovery_entry(recovery, false)).collect(),
         is_major: true,
-        text,
+        finding: text,
     }
 }
 

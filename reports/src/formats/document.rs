@@ -2,50 +2,55 @@
 //! place that escapes for its medium. The formats know nothing of the commands.
 pub mod html;
 pub mod markdown;
-pub mod report;
+mod results;
+mod section;
 pub mod terminal;
 
 use serde_json::Value;
 
-use crate::wording::text::Tone;
+pub use self::results::{Check, Figure, Incident, RecoveryEntry, Verdict};
+pub use self::section::{Section, Topic};
+pub use crate::analysis::level::Level;
+pub use crate::wording::display::{Finding, Fix};
+use crate::wording::locale::Locale;
+use crate::wording::table::Table;
+use crate::wording::text::{Text, Tone};
 
 /// The longest line of a document whose reader has not said otherwise.
 pub const WIDTH: usize = 100;
 
-/// The severity of a finding.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Level {
-    /// Good to know.
-    Note,
-    /// It may cause harm.
-    Warning,
-    /// It causes harm.
-    Problem,
-}
-
-impl Level {
-    /// In lower case: `problem`.
-    #[must_use]
-    pub fn name(self) -> &'static str {
-        match self {
-            Level::Note => "note",
-            Level::Warning => "warning",
-            Level::Problem => "problem",
-        }
-    }
-}
-
 /// An answer with a name.
 pub struct Document {
-    /// What it is about, by which a CI job finds its earlier comment: `plan: shop`.
+    /// What it is about, by which a CI job finds its earlier comment: `plan: shop`. For a run, its scenario.
     pub name: String,
+    /// Its description. May be empty.
+    pub about: String,
+    /// What was run: `3 managers, 2 workers, seed 0`. May be empty.
+    pub setup: String,
+    /// The language of its sentences.
+    pub locale: Locale,
     /// Its content.
     pub blocks: Vec<Block>,
 }
 
+impl Document {
+    /// An English document without a description.
+    #[must_use]
+    pub fn new(name: String, blocks: Vec<Block>) -> Self {
+        Document { name, about: String::new(), setup: String::new(), locale: Locale::ENGLISH, blocks }
+    }
+
+    /// Adds sections at its end.
+    pub fn add_sections(&mut self, sections: impl IntoIterator<Item = Section>) {
+        self.blocks.extend(sections.into_iter().map(Block::Section));
+    }
+}
+
 /// A part of a document.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug)]
 pub enum Block {
+    /// Blocks with one topic. Only at the top of a document.
+    Section(Section),
     /// A title on a line of its own.
     Heading(String),
     /// Sentences, which a terminal wraps.
@@ -114,6 +119,52 @@ pub enum Block {
         /// Its HTML.
         page: String,
     },
+    /// What helps against the entry whose body it is in, after a label such as `Fix`.
+    Fix(String, Fix),
+
+    // The blocks of runs and sweeps. Their lines are wrapped later, to the screen of their reader.
+    /// Sentences on one line, whose rest is indented.
+    Line(Tone, String),
+    /// A term such as `Best:`, padded to the width of its neighbours, and its sentences.
+    Definition(&'static str, String),
+    /// Whole lines with several tones.
+    Prose(Text),
+    /// A command to paste into a shell.
+    Command(String),
+    /// A table with tones, alignment and an indent of its own.
+    Grid(Table),
+    /// A statement with the sentences that explain it.
+    Statement {
+        /// The statement and its tone.
+        claim: (Tone, String),
+        /// The sentences and their tones.
+        details: Vec<(Tone, String)>,
+    },
+    /// The verdict.
+    Verdict(Verdict),
+    /// The hashes of a run, which a terminal never wraps.
+    Hashes(String),
+    /// Expectations with their results.
+    Checks(Vec<Check>),
+    /// Incidents, which a terminal shows in full.
+    Incidents(Vec<Incident>),
+    /// Incidents, of which a terminal shows one row each.
+    IncidentTable(Vec<Incident>),
+    /// A finding that has no time.
+    Warning(Finding),
+    /// Where the time of recoveries went.
+    Recoveries(Vec<RecoveryEntry>),
+    /// Figures of a table that a page repeats in large type.
+    Figures(Vec<Figure>),
+    /// A chart, which only a page can show.
+    Chart {
+        /// What it shows, in one sentence.
+        meaning: String,
+        /// An `svg` element that this program has drawn. Its texts are escaped.
+        svg: String,
+    },
+    /// What only a terminal shows, such as a chart made of characters.
+    TerminalOnly(Text),
 }
 
 impl Block {
@@ -125,6 +176,16 @@ impl Block {
     /// A paragraph in small print.
     pub fn faint(text: impl Into<String>) -> Self {
         Block::Paragraph(Tone::Faint, text.into())
+    }
+
+    /// A line without emphasis.
+    pub fn line(text: impl Into<String>) -> Self {
+        Block::Line(Tone::Plain, text.into())
+    }
+
+    /// A line in small print.
+    pub fn faint_line(text: impl Into<String>) -> Self {
+        Block::Line(Tone::Faint, text.into())
     }
 
     /// A table with all its rows.
@@ -176,30 +237,15 @@ pub struct Change {
     pub lines: Vec<Vec<Span>>,
 }
 
-/// Something that the reader should know.
-#[derive(Clone, Debug, PartialEq)]
+/// A finding with what follows it.
+#[derive(Clone, Debug)]
 pub struct Entry {
-    /// Its severity.
-    pub level: Level,
-    /// The word before its text: `problem`.
-    pub label: String,
-    /// Its first sentence.
-    pub text: String,
-    /// Where it is in a file: `stack.yml:31`.
-    pub place: Option<String>,
-    /// The sentences that follow its text.
-    pub reasons: Vec<String>,
+    /// What the reader should know.
+    pub finding: Finding,
     /// The blocks below it.
     pub body: Vec<Block>,
     /// None if code scanning does not follow it.
     pub alert: Option<Alert>,
-}
-
-impl Entry {
-    /// `The rule never matches. [stack.yml:9]`
-    fn text_with_place(&self) -> String {
-        self.place.as_ref().map_or_else(|| self.text.clone(), |place| format!("{} [{place}]", self.text))
-    }
 }
 
 /// What code scanning needs to follow an entry from commit to commit.

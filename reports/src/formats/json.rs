@@ -17,7 +17,6 @@ use crate::analysis::answer::RunAnswer;
 use crate::analysis::losses::Remedy;
 use crate::analysis::run::is_long_run;
 use crate::analysis::untested::Untested;
-use crate::analysis::verdict_notes::VerdictNotes;
 use crate::formats::answer::{answer_json, incident_json};
 use crate::formats::controllers::controllers_json;
 use crate::formats::harms::harms_json;

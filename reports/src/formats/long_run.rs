@@ -14,7 +14,7 @@ use crate::analysis::leadership::Leadership;
 use crate::analysis::services::ServiceRow;
 use crate::analysis::sites::SiteList;
 use crate::formats::answer::{finding_entry, further_findings};
-use crate::formats::document::report::{FindingEntry, Part, Section, Topic};
+use crate::formats::document::{Block, Incident, Section, Topic};
 use crate::formats::services::{key_figures, latency_cells};
 use crate::wording::answer::{AnswerWords, Emphasis};
 use crate::wording::locale::Locale;
@@ -39,31 +39,33 @@ pub(crate) fn long_run_sections(words: &AnswerWords<'_>, style: ReportStyle) -> 
     // The figures of a single service would hide what its site needs.
     let (mut figures, of_sites) = sites::figures_and_section(words, style);
     figures.extend(key_figures(if has_sites { &[] } else { &services }, locale));
-    let mut sections = vec![Section::new(Topic::Figures, vec![Part::Figures(figures)])];
+    let mut sections = vec![Section::new(Topic::Figures, vec![Block::Figures(figures)])];
     sections.extend(of_sites);
     sections.push(availability_section(run, &services, &notes, style));
     if answer.incidents.is_empty() {
         sections
-            .push(Section::continued(Topic::Incidents, vec![Part::plain(say!(locale, "long-no-incident"))]));
+            .push(Section::continued(Topic::Incidents, vec![Block::line(say!(locale, "long-no-incident"))]));
     } else {
         // Sites have their own lists of obstacles.
         if !has_sites || style.details {
-            let table = Part::Table(obstacles_table(words, style));
+            let table = Block::Grid(obstacles_table(words, style));
             sections.push(Section::titled(Topic::Incidents, say!(locale, "long-causes"), vec![table]));
         }
         sections.push(incidents_section(words, has_sites, style));
     }
     let further = further_findings(words, style.limit(INCIDENTS_MAX));
     if !further.is_empty() {
-        sections.push(Section::continued(Topic::Incidents, vec![Part::Gap, Part::Findings(further)]));
+        sections.push(Section::continued(Topic::Incidents, vec![Block::Gap, Block::Incidents(further)]));
     }
     if !answer.input.assumptions.is_empty() {
         let parts =
-            answer.input.assumptions.iter().map(|sentence| Part::plain(on_one_line(sentence))).collect();
+            answer.input.assumptions.iter().map(|sentence| Block::line(on_one_line(sentence))).collect();
         sections.push(Section::titled(Topic::Assumptions, say!(locale, "report-assumptions"), parts));
     }
-    sections
-        .push(Section::new(Topic::Caveats, vec![Part::Gap, Part::faint(say!(locale, "long-one-sample"))]));
+    sections.push(Section::new(
+        Topic::Caveats,
+        vec![Block::Gap, Block::faint_line(say!(locale, "long-one-sample"))],
+    ));
     sections
 }
 
@@ -74,7 +76,7 @@ fn incidents_section(words: &AnswerWords<'_>, has_sites: bool, style: ReportStyl
     let major = worst(&ranked, INCIDENTS_MAX, words);
     let mut entries = Vec::new();
     for index in worst(&ranked, style.limit(INCIDENTS_MAX), words) {
-        entries.push(FindingEntry {
+        entries.push(Incident {
             began: locale.day_and_minute(incidents[index].period.start),
             cause: on_one_line(&words.trigger_label(&incidents[index])),
             cost: on_one_line(&words.incident_cost(index)),
@@ -83,10 +85,14 @@ fn incidents_section(words: &AnswerWords<'_>, has_sites: bool, style: ReportStyl
         });
     }
     let hidden = incidents.len() - entries.len();
-    let mut parts = vec![Part::IncidentTable(entries)];
-    parts.extend((hidden > 0).then(|| Part::plain(say!(locale, "long-more", count = hidden))));
-    parts.push(Part::faint(say!(locale, "long-open", at = as_argument(incidents[ranked[0]].period.start))));
-    parts.extend(has_sites.then(|| Part::faint(say!(locale, "long-open-stack"))));
+    let mut parts = vec![Block::IncidentTable(entries)];
+    parts.extend((hidden > 0).then(|| Block::line(say!(locale, "long-more", count = hidden))));
+    parts.push(Block::faint_line(say!(
+        locale,
+        "long-open",
+        at = as_argument(incidents[ranked[0]].period.start)
+    )));
+    parts.extend(has_sites.then(|| Block::faint_line(say!(locale, "long-open-stack"))));
     Section::titled(Topic::Incidents, say!(locale, "long-worst", count = incidents.len()), parts)
 }
 
@@ -138,13 +144,13 @@ fn availability_section(
     let locale = style.locale;
     let mut parts = Vec::new();
     if !services.is_empty() {
-        parts.extend([Part::Table(services_table(services, style)), Part::Gap]);
+        parts.extend([Block::Grid(services_table(services, style)), Block::Gap]);
     }
     for sentence in Leadership::of(run.recording).sentences(locale).iter().chain(notes) {
-        parts.push(Part::plain(on_one_line(sentence)));
+        parts.push(Block::line(on_one_line(sentence)));
     }
     for warning in warnings(run.recording, locale) {
-        parts.push(Part::Line(Tone::Bad, on_one_line(&warning)));
+        parts.push(Block::Line(Tone::Bad, on_one_line(&warning)));
     }
     let length = locale.rounded_span(run.recording.ended.since(SimTime::ZERO));
     let title = say!(locale, "long-availability", length, faults = fault_count(run.recording));

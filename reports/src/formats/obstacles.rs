@@ -4,7 +4,7 @@ use sim_core::Recording;
 use sim_core::metrics::obstacles::{Breakdown, ObstacleTime, Recovery, UpdateReaction};
 
 use crate::analysis::setbacks::stuck_at;
-use crate::formats::document::report::RecoveryEntry;
+use crate::formats::document::RecoveryEntry;
 use crate::wording::obstacles::{ObstacleWords, filter_name, recovery_heading, segments};
 
 /// A list of objects with `obstacle`, `filter` and `time_ns`.

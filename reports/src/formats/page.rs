@@ -178,7 +178,7 @@ fn commands(run: &Run<'_>) -> Json {
 }
 
 /// The hosts whose load balancers lose all that they knew at a fact.
-fn emptied_balancers<'a>(record: &'a FactRecord, run: &Run<'a>) -> &'a [HostId] {
+fn emptied_balancers(record: &FactRecord) -> &[HostId] {
     match record.fact.fault() {
         Some(Fault::Crash { hosts } | Fault::LoseDisk { hosts } | Fault::Kill { hosts, .. }) => hosts,
         _ => &[],
@@ -191,7 +191,7 @@ fn backends(run: &Run<'_>, indices: &Indices) -> Json {
     let mut size = 0;
     let mut shown = Vec::new();
     for record in &run.recording.facts {
-        for host in emptied_balancers(record, run) {
+        for host in emptied_balancers(record) {
             changes.push(&(micros(record.time), host.index(), false, Value::Null));
         }
         let Fact::Backends { host, event, tasks, .. } = &record.fact else { continue };

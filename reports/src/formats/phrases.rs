@@ -2,8 +2,7 @@
 use sim_core::Recording;
 use sim_core::kernel::SimTime;
 
-use crate::analysis::verdict_notes::VerdictNotes;
-use crate::formats::document::report::sections_text;
+use crate::formats::document::terminal::sections_text;
 use crate::formats::report;
 use crate::formats::untested::{UNTESTED_MAX, untested_section};
 use crate::formats::verdict::verdict_sections;

@@ -12,10 +12,10 @@ use crate::analysis::losses::Remedy;
 use crate::analysis::repeated_calls::repeated_calls;
 use crate::analysis::run::is_long_run;
 use crate::analysis::sites::SiteList;
-use crate::analysis::verdict_notes::VerdictNotes;
 use crate::formats::answer::{availability_lead, summary_sections};
 use crate::formats::controllers::controllers_text;
-use crate::formats::document::report::{Part, Report, Section, Topic, sections_text};
+use crate::formats::document::terminal::sections_text;
+use crate::formats::document::{Block, Document, Section, Topic};
 use crate::formats::load_files::load_file_parts;
 use crate::formats::long_run::long_run_sections;
 use crate::formats::placement::placement_text;
@@ -139,17 +139,17 @@ pub fn report_end(answer: &RunAnswer<'_>, caveat: Text, style: ReportStyle) -> T
 /// The document for the page of a run: the sections of the terminal's report, with nothing left out for brevity. The story and
 /// the final tables are left to the player.
 #[must_use]
-pub fn report_for_page(answer: &RunAnswer<'_>, caveat: Text, locale: Locale) -> Report {
+pub fn report_for_page(answer: &RunAnswer<'_>, caveat: Text, locale: Locale) -> Document {
     let (run, words) = (answer.run, AnswerWords::new(answer, locale));
     let style = ReportStyle { locale, details: true, screen: None };
     let failed = run.expectations.iter().filter(|result| result.verdict == ExpectationStatus::Failed);
     let mut sections = vec![
         Section::new(Topic::Failures, vec![checks(failed, locale)]),
-        Section::new(Topic::Assumptions, vec![Part::plain(say!(locale, "report-simulated"))]),
+        Section::new(Topic::Assumptions, vec![Block::line(say!(locale, "report-simulated"))]),
         inputs(run, locale),
     ];
     if is_long_run(run.view.setup()) {
-        sections.push(Section::new(Topic::Lead, vec![Part::Line(Tone::Heading, availability_lead(&words))]));
+        sections.push(Section::new(Topic::Lead, vec![Block::Line(Tone::Heading, availability_lead(&words))]));
         sections.extend(long_run_sections(&words, style));
     } else {
         sections.push(site_model(run, style));
@@ -160,7 +160,8 @@ pub fn report_for_page(answer: &RunAnswer<'_>, caveat: Text, locale: Locale) -> 
     }
     let name = run.scenario.name.clone();
     let about = if answer.input.assumptions.is_empty() { run.scenario.about.clone() } else { String::new() };
-    Report { name, about, setup: setup_line(run, locale), locale, sections }
+    let blocks = sections.into_iter().map(Block::Section).collect();
+    Document { name, about, setup: setup_line(run, locale), locale, blocks }
 }
 
 /// The expectations, the summary of a short run, what was not tested, and the verdict.
@@ -169,7 +170,7 @@ fn closing_sections(words: &AnswerWords<'_>, caveat: Text, style: ReportStyle) -
     let mut sections = Vec::new();
     let controllers = controllers_text(&run.notes.controllers, style.limit(CONTROLLER_LINES), locale);
     if !controllers.is_empty() {
-        sections.push(Section::new(Topic::Incidents, vec![Part::Gap, Part::Prose(controllers)]));
+        sections.push(Section::new(Topic::Incidents, vec![Block::Gap, Block::Prose(controllers)]));
     }
     if !run.expectations.is_empty() {
         let title = say!(locale, "report-expectations");
@@ -178,7 +179,7 @@ fn closing_sections(words: &AnswerWords<'_>, caveat: Text, style: ReportStyle) -
     if !run.violations.is_empty() {
         sections.push(Section::titled(Topic::Failures, say!(locale, "report-invariants"), violations(run)));
     }
-    let mut ending = vec![Section::new(Topic::Caveats, vec![Part::Gap, Part::Prose(caveat)])];
+    let mut ending = vec![Section::new(Topic::Caveats, vec![Block::Gap, Block::Prose(caveat)])];
     ending.extend(verdict_sections(run, None, locale));
     if !is_long_run(run.view.setup()) {
         sections.extend(summary_sections(words, style));
@@ -206,7 +207,7 @@ fn heading_with(run: &Run<'_>, about: &str, text: &mut Text, locale: Locale) {
 /// How the load files were read, and how much of the run was skipped.
 fn inputs(run: &Run<'_>, locale: Locale) -> Section {
     let mut parts = load_file_parts(&run.scenario.load_files, locale);
-    parts.extend(fast_forward_sentences(run, locale).into_iter().map(Part::faint));
+    parts.extend(fast_forward_sentences(run, locale).into_iter().map(Block::faint_line));
     Section::new(Topic::Assumptions, parts)
 }
 
@@ -215,7 +216,7 @@ fn site_model(run: &Run<'_>, style: ReportStyle) -> Section {
     let list = SiteList::of(run.view.setup()).filter(|list| !list.sites.is_empty());
     let sentences =
         list.map(|list| site_sentences(list, "", style.limit(SITES_MAX), style.locale)).unwrap_or_default();
-    Section::new(Topic::Assumptions, sentences.into_iter().map(Part::faint).collect())
+    Section::new(Topic::Assumptions, sentences.into_iter().map(Block::faint_line).collect())
 }
 
 /// Each expectation with its result, the observed state, and the explanation of its author.

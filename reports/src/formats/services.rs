@@ -4,7 +4,7 @@ use sim_core::metrics::history::ReplicaCounts;
 
 use crate::analysis::services::{Healing, ServiceRow};
 use crate::analysis::setbacks::LONG_STARTUP;
-use crate::formats::document::report::Figure;
+use crate::formats::document::Figure;
 use crate::say;
 use crate::wording::locale::Locale;
 use crate::wording::obstacles::tenths;

@@ -4,7 +4,8 @@ use std::fmt;
 use serde_json::{Value, json};
 
 use crate::analysis::untested::{Untested, UntestedKind};
-use crate::formats::document::report::{Part, Section, Topic, sections_text};
+use crate::formats::document::terminal::sections_text;
+use crate::formats::document::{Block, Section, Topic};
 use crate::say;
 use crate::wording::locale::Locale;
 use crate::wording::text::{Text, Tone, on_one_line};
@@ -28,7 +29,7 @@ pub fn untested_topic(entries: &[Untested], limit: usize, locale: Locale) -> Opt
 /// What a page has instead of that section if the list is empty.
 #[must_use]
 pub fn nothing_untested(locale: Locale) -> Section {
-    Section::new(Topic::Untested, vec![Part::plain(say!(locale, "untested-none"))])
+    Section::new(Topic::Untested, vec![Block::line(say!(locale, "untested-none"))])
 }
 
 /// The section `Not tested` as text. Empty if there are no entries.
@@ -43,14 +44,14 @@ pub fn untested_lines(entries: &[Untested], limit: usize, locale: Locale) -> Tex
     sections_text(&[Section::continued(Topic::Untested, untested_parts(entries, limit, locale))], locale)
 }
 
-pub(crate) fn untested_parts(entries: &[Untested], limit: usize, locale: Locale) -> Vec<Part> {
+pub(crate) fn untested_parts(entries: &[Untested], limit: usize, locale: Locale) -> Vec<Block> {
     let mut parts = Vec::new();
     for Untested { file, line, problem, fix, .. } in entries.iter().take(limit) {
         let claim = (Tone::Fault, format!("{file}:{line}: {problem}"));
-        parts.push(Part::Statement { claim, details: vec![(Tone::Plain, fix.clone())] });
+        parts.push(Block::Statement { claim, details: vec![(Tone::Plain, fix.clone())] });
     }
     if entries.len() > limit {
-        parts.push(Part::faint(say!(locale, "untested-more", count = entries.len() - limit)));
+        parts.push(Block::faint_line(say!(locale, "untested-more", count = entries.len() - limit)));
     }
     parts
 }

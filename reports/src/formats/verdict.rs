@@ -3,8 +3,7 @@ use sim_core::Recording;
 use sim_core::kernel::SimTime;
 
 use crate::analysis::data;
-use crate::analysis::verdict_notes::VerdictNotes;
-use crate::formats::document::report::{Check, Part, Section, Topic, Verdict};
+use crate::formats::document::{Block, Check, Section, Topic, Verdict};
 use crate::wording::data::verdicts;
 use crate::wording::lasting::unexpected_sentence;
 use crate::wording::locale::Locale;
@@ -23,8 +22,8 @@ pub(crate) fn verdict_sections(
 ) -> Vec<Section> {
     let hashes = format!("trace {}  state {}", hash(run.trace_hash), hash(run.state_hash()));
     let mut sections = Vec::from_iter(unexpected_harm(run, locale));
-    sections.push(Section::new(Topic::Verdict, vec![Part::Verdict(verdict(run, findings, locale))]));
-    sections.push(Section::new(Topic::Footer, vec![Part::Hashes(hashes)]));
+    sections.push(Section::new(Topic::Verdict, vec![Block::Verdict(verdict(run, findings, locale))]));
+    sections.push(Section::new(Topic::Footer, vec![Block::Hashes(hashes)]));
     sections
 }
 
@@ -33,7 +32,7 @@ fn unexpected_harm(run: &Run<'_>, locale: Locale) -> Option<Section> {
     let notes = run.notes;
     let is_check = notes.fails_on_harm || !run.expectations.is_empty();
     let sentence = unexpected_sentence(&notes.unexpected, locale).filter(|_| is_check)?;
-    Some(Section::new(Topic::Caveats, vec![Part::Line(Tone::Bad, sentence)]))
+    Some(Section::new(Topic::Caveats, vec![Block::Line(Tone::Bad, sentence)]))
 }
 
 /// A hash in the format that all outputs use.
@@ -75,7 +74,7 @@ fn verdict(run: &Run<'_>, findings: Option<(Tone, String)>, locale: Locale) -> V
 pub(crate) fn checks<'a>(
     expectations: impl IntoIterator<Item = &'a ExpectationResult>,
     locale: Locale,
-) -> Part {
+) -> Block {
     let mut checks = Vec::new();
     for ExpectationResult { place, text, seen, because, verdict } in expectations {
         let result = match verdict {
@@ -92,28 +91,32 @@ pub(crate) fn checks<'a>(
             because: because.clone(),
         });
     }
-    Part::Checks(checks)
+    Block::Checks(checks)
 }
 
 /// Every violation with the scenario and seed that reproduce it.
-pub(crate) fn violations(run: &Run<'_>) -> Vec<Part> {
+pub(crate) fn violations(run: &Run<'_>) -> Vec<Block> {
     let (file, seed) = (&run.scenario.file, run.scenario.seed);
     let mut parts = Vec::new();
     for violation in run.violations {
-        parts.push(Part::Line(Tone::Bad, violation.to_string()));
-        parts.push(Part::plain(format!("scenario {file}, seed {seed}; the last facts before it:")));
-        parts.push(Part::Nested(last_facts(run.recording, violation.time)));
+        parts.push(Block::Line(Tone::Bad, violation.to_string()));
+        parts.push(Block::line(format!("scenario {file}, seed {seed}; the last facts before it:")));
+        parts.push(Block::Nested(last_facts(run.recording, violation.time)));
     }
     parts
 }
 
-fn last_facts(recording: &Recording, time: SimTime) -> Vec<Part> {
+fn last_facts(recording: &Recording, time: SimTime) -> Vec<Block> {
     let before = recording.facts.partition_point(|record| record.time <= time);
     let narrator = Narrator::new(recording, Locale::ENGLISH);
     let mut lines = Vec::new();
     for record in &recording.facts[before.saturating_sub(LAST_FACTS)..before] {
         let words = narrator.fact(record);
-        lines.push(Part::faint(format!("fact {} at {}: {words}", record.id.0, record.time.in_seconds())));
+        lines.push(Block::faint_line(format!(
+            "fact {} at {}: {words}",
+            record.id.0,
+            record.time.in_seconds()
+        )));
     }
     lines
 }

@@ -141,7 +141,7 @@ impl RecordingBuilder {
             measurements,
             tallies: Vec::new(),
             ended,
-            setup: std::sync::Arc::default(),
+            setup: Arc::default(),
             details: Vec::new(),
         }
     }

@@ -15,22 +15,17 @@ use sim_core::metrics::obstacles::{GapEnd, Recovery, Trigger};
 use sim_core::model::{FactId, ServiceMode};
 
 pub(crate) use self::costs::Emphasis;
-pub(crate) use self::fixes::FixText;
 pub(crate) use self::sites::cost_label;
-pub(crate) use self::warnings::WarningText;
-use crate::analysis::answer::{Finding, Lead, RunAnswer, Severity, WarningTopic};
+use crate::analysis::answer::{Finding, Lead, RunAnswer, WarningTopic};
 use crate::analysis::blame::{Evidence, Measure, Unit};
-use crate::analysis::places::Place;
 use crate::say;
 use crate::wording::anomalies::outcome_sentence;
+use crate::wording::display;
 use crate::wording::entries::entry_clause;
 use crate::wording::locale::Locale;
 use crate::wording::obstacles::{ObstacleWords, tenths};
 use crate::wording::remarks::Remark;
 use crate::wording::text::{Text, Tone, on_one_line, width};
-
-/// Where the place of an edit begins, counted from its label, if the edit leaves room for that.
-const PLACE_COLUMN: usize = 68;
 
 /// Puts the answer of a run into one language.
 pub(crate) struct AnswerWords<'a> {
@@ -40,90 +35,6 @@ pub(crate) struct AnswerWords<'a> {
     /// The names of services and hosts, which keep their spelling at the beginning of a sentence.
     names: SortedSet<&'a str>,
     remarks: OnceCell<Vec<(WarningTopic, Remark)>>,
-}
-
-/// A finding in whole sentences.
-#[derive(Clone, Debug)]
-pub(crate) struct FindingText {
-    pub(crate) severity: Severity,
-    /// What it has cost, and after what.
-    pub(crate) headline: String,
-    /// The costs for which the headline has no room.
-    pub(crate) further_costs: Option<String>,
-    /// The most important first.
-    pub(crate) why: Vec<String>,
-    /// The best first.
-    pub(crate) fixes: Vec<FixText>,
-}
-
-impl FindingText {
-    /// All its sentences as one paragraph.
-    pub(crate) fn paragraph(&self) -> String {
-        let mut sentences = vec![self.headline.as_str()];
-        sentences.extend(self.further_costs.as_deref());
-        sentences.extend(self.why.iter().map(String::as_str));
-        sentences.extend(self.fixes.iter().map(|fix| fix.sentence.as_str()));
-        sentences.join(" ")
-    }
-
-    /// Adds the block to a text for a terminal.
-    pub(crate) fn write(&self, indent: &str, locale: Locale, text: &mut Text) {
-        self.severity.write(&self.headline, indent, locale, text);
-        let labelled = |label: &str, is_shown: bool, sentence: &str, text: &mut Text| {
-            let label = if is_shown { label.to_owned() } else { " ".repeat(width(label)) };
-            text.plain(format!("{indent}  {label} "));
-            text.begin_sentence();
-            text.line(Tone::Plain, sentence);
-        };
-        if let Some(costs) = &self.further_costs {
-            text.plain(format!("{indent}{}  ", " ".repeat(width(&self.severity.label(locale)))));
-            text.begin_paragraph();
-            text.line(Tone::Plain, costs);
-        }
-        let (why, fix) = (say!(locale, "answer-why"), say!(locale, "answer-fix"));
-        for (index, sentence) in self.why.iter().enumerate() {
-            labelled(&why, index == 0, sentence, text);
-        }
-        for FixText { sentence, edits, .. } in &self.fixes {
-            text.plain(format!("{indent}  {fix} "));
-            text.begin_paragraph();
-            text.line(Tone::Plain, sentence);
-            let margin = format!("{indent}{}", " ".repeat(width(&fix) + 5));
-            for (edit, place) in edits {
-                text.plain(&margin);
-                text.begin_sentence();
-                text.push(Tone::Command, on_one_line(edit));
-                if let Some(Place { file, line }) = place {
-                    let gap = " ".repeat(PLACE_COLUMN.saturating_sub(width(&margin) + width(edit)).max(3));
-                    text.push(Tone::Faint, on_one_line(&format!("{gap}{file}:{line}")));
-                }
-                text.end_line();
-            }
-        }
-    }
-}
-
-impl Severity {
-    /// The word that begins a block.
-    pub(crate) fn label(self, locale: Locale) -> String {
-        match self {
-            Severity::Problem => say!(locale, "answer-problem"),
-            Severity::Warning => say!(locale, "answer-warning"),
-        }
-    }
-
-    pub(crate) fn tone(self) -> Tone {
-        if self == Severity::Problem { Tone::Bad } else { Tone::Fault }
-    }
-
-    /// Adds a line with its label and a sentence.
-    pub(crate) fn write(self, sentence: &str, indent: &str, locale: Locale, text: &mut Text) {
-        text.plain(indent);
-        text.push(self.tone(), self.label(locale));
-        text.plain("  ");
-        text.begin_paragraph();
-        text.line(Tone::Plain, sentence);
-    }
 }
 
 impl<'a> AnswerWords<'a> {
@@ -245,7 +156,7 @@ impl<'a> AnswerWords<'a> {
     }
 
     /// The block of a finding.
-    pub(crate) fn finding(&self, finding: &Finding, emphasis: Emphasis) -> FindingText {
+    pub(crate) fn finding(&self, finding: &Finding, emphasis: Emphasis) -> display::Finding {
         let locale = self.locale;
         let costs = self.costs(finding, emphasis);
         let (main, others) = costs.split_at(costs.len().min(1));
@@ -262,13 +173,12 @@ impl<'a> AnswerWords<'a> {
         if let Some((evidence, is_qualifier)) = self.evidence(finding) {
             why.insert(if is_qualifier { why.len().min(1) } else { why.len() }, evidence);
         }
-        FindingText {
-            severity: finding.severity,
-            headline: self.capitalized(&headline),
+        display::Finding {
             further_costs: (!others.is_empty())
                 .then(|| say!(locale, "answer-also", costs = locale.conjoin(others))),
             why,
             fixes: self.fixes(finding),
+            ..display::Finding::in_locale(finding.severity, self.capitalized(&headline), locale)
         }
     }
 

@@ -164,9 +164,11 @@ impl Pasted {
             .iter()
             .find(|status| start.is_some_and(|start| status.starts_with(start)))
         {
-            let mut manager = ManagerStatus::default();
-            manager.leader = *status == "Leader";
-            manager.reachability = status.to_lowercase();
+            let manager = ManagerStatus {
+                leader: *status == "Leader",
+                reachability: status.to_lowercase(),
+                ..ManagerStatus::default()
+            };
             node.manager_status = Some(manager);
             node.spec.role = "manager".to_owned();
         }

@@ -1,6 +1,6 @@
 //! Reads the JSON documents of a dump and sorts them by what they describe.
 
-use docker_api::{self as api, FromJson, Network, Node, Service, SwarmInfo, Task};
+use docker_api::{self as api, FromJson, Network, Node, SwarmInfo, Task};
 use serde_json::{Map, Value};
 use sim_core::kernel::{SortedMap, SortedSet};
 

@@ -51,7 +51,6 @@ use docker_commands::unknown::{Reader, Side, Unknown, UnknownSetting};
 
 /// How the files of a [`Question`] are read. By default, exactly as docker reads them.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Inputs {
     /// Unset variables, placeholders of scripts and missing files are unknown, and the same before and after.
     pub allows_unknown: bool,
@@ -66,17 +65,14 @@ pub struct Inputs {
     /// The variables that had another value for the old files.
     pub old_variables: BTreeMap<String, String>,
     /// The variables that were unset for the old files.
-    #[doc(hidden)]
     pub added_variables: Vec<String>,
     /// The stacks that are planned together, for the same cluster.
     pub neighbours: Arc<[Neighbour]>,
     /// True if the name of the stack is a guess, which its labels may correct.
     pub is_name_guessed: bool,
     /// If set, these flags and the files replace the numbers of [`Target::Nodes`].
-    #[doc(hidden)]
     pub cluster: Option<stated::ClusterFlags>,
     /// The user's own key for dumps, which is tried after that of the environment.
-    #[doc(hidden)]
     pub stored_dump_key: Option<dumps::secrets::Secret>,
     /// Why managers refuse the old files, once a run has shown that.
     pub old_refusal: Option<String>,

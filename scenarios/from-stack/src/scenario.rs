@@ -44,29 +44,22 @@ pub fn first_scenario(question: &Question<'_>, paths: &[String]) -> Result<Strin
 
 /// The scenario of a first deployment.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct FirstScenario {
     /// Its text.
     pub text: String,
     /// The line that names its known images and the health checks that are assumed to pass, if there are any. It is also a part of `about`.
     pub known_images: Option<String>,
     /// True if its nodes were given labels or names so that they meet the constraints.
-    #[doc(hidden)]
     pub has_assumed_labels: bool,
     /// True if neither its files nor the flags say how many nodes there are.
-    #[doc(hidden)]
     pub has_assumed_nodes: bool,
     /// A line for each unknown key under `x-swarm-sim`.
-    #[doc(hidden)]
     pub ignored_keys: Vec<String>,
     /// The sentence about the folders that are assumed to be shared, if there are any.
-    #[doc(hidden)]
     pub assumed_sharing: Option<String>,
     /// A sentence for each proxy that is assumed to run in another stack.
-    #[doc(hidden)]
     pub assumed_proxies: Vec<String>,
     /// What its files need and the client lacks, in sentences. None if nothing is missing.
-    #[doc(hidden)]
     pub unset_variables: Option<String>,
 }
 

@@ -1,7 +1,6 @@
 //! Docker commands on a running cluster.
 use std::cell::Cell;
 use std::fmt;
-use std::sync::Arc;
 
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::details::CommandDetails;

@@ -13,7 +13,6 @@ pub use self::access::EngineAccess;
 use self::hosted::{Context, Hosted};
 use super::{Cluster, Watcher};
 use crate::Scenario;
-use crate::controllers::DeclaredController;
 
 /// The exit codes with which a shell says that it cannot run a command.
 const CANNOT_RUN: [i32; 2] = [126, 127];

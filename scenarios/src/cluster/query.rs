@@ -6,9 +6,9 @@ use reports::locale::Locale;
 use reports::{PlacementExplanation, Run, ScenarioInfo, Text, UnknownSubject, why, why_in};
 use sim_core::Volumes;
 use sim_core::kernel::SortIndirect;
-use sim_core::model::{Fault, HostId, NodeState, TaskId, Volume};
+use sim_core::model::{HostId, TaskId, Volume};
 
-use super::{Cluster, ServiceStatus, SimTime, TaskStatus};
+use super::{Cluster, ServiceStatus, SimTime};
 use crate::suggest;
 
 /// The kind of a name that can belong to anything.

@@ -10,21 +10,27 @@ pub type YamlText = Spanned<String>;
 /// A scalar, or a list of `T`.
 #[derive(Debug)]
 pub enum TextOrList<T> {
+    /// The scalar.
     Text(YamlText),
+    /// The list.
     List(Spanned<Vec<T>>),
 }
 
 /// A scalar, or a table that is a `T`.
 #[derive(Debug)]
 pub enum TextOrTable<T> {
+    /// The scalar.
     Text(YamlText),
+    /// The table.
     Table(Spanned<T>),
 }
 
 /// A list of `L`, or a table that is a `T`.
 #[derive(Debug)]
 pub enum ListOrTable<L, T> {
+    /// The list.
     List(Vec<L>),
+    /// The table.
     Table(T),
 }
 
@@ -33,6 +39,7 @@ pub enum ListOrTable<L, T> {
 pub struct NamedTable<V>(pub Vec<(YamlText, V)>);
 
 impl<T> TextOrList<T> {
+    /// Where the value is in its file.
     pub fn at(&self) -> YamlPosition {
         match self {
             TextOrList::Text(text) => text.at,
@@ -42,6 +49,7 @@ impl<T> TextOrList<T> {
 }
 
 impl<T> TextOrTable<T> {
+    /// Where the value is in its file.
     pub fn at(&self) -> YamlPosition {
         match self {
             TextOrTable::Text(text) => text.at,
@@ -64,6 +72,7 @@ impl TextOrList<YamlText> {
 #[derive(Debug)]
 pub struct Mistakes<'a> {
     pub(super) source: &'a SourceText<'a>,
+    /// The errors so far.
     pub errors: Vec<ScenarioError>,
     /// What holds the table that is being read. None for an item of a list, and for an entry with a free name.
     pub(super) outer: Option<Outer>,
@@ -77,10 +86,12 @@ pub(super) struct Outer {
 }
 
 impl<'a> Mistakes<'a> {
+    /// No errors yet.
     pub fn new(source: &'a SourceText<'a>) -> Self {
         Mistakes { source, errors: Vec::new(), outer: None }
     }
 
+    /// Notes an error, with the way to fix it.
     pub fn add(&mut self, at: YamlPosition, problem: Problem, help: impl Into<String>) {
         self.errors.push(ScenarioError::new(self.source.location(at, ""), problem, help.into()));
     }
@@ -201,7 +212,9 @@ impl Shape {
 pub struct TableShape {
     /// The name of its Rust type.
     pub name: &'static str,
+    /// What it means, as the schema and the reference say it.
     pub description: &'static str,
+    /// Its keys, in the order of the reference.
     pub keys: &'static [KeyShape],
 }
 
@@ -224,9 +237,13 @@ impl TableShape {
 /// A key of a [`TableShape`].
 #[derive(Debug)]
 pub struct KeyShape {
+    /// As a file spells it.
     pub name: &'static str,
+    /// What it means, as the schema and the reference say it.
     pub description: &'static str,
+    /// What its value may be.
     pub shape: Shape,
+    /// True if its table must have it.
     pub is_required: bool,
 }
 

@@ -12,7 +12,7 @@ use reports::locale::Locale;
 use sim_core::Simulation;
 use sim_core::kernel::{SimTime, SortIndirect};
 use sim_core::model::setup::{
-    Exchange, HostSetup, ScriptSource, ShellSession, Start, Stimulus, SwarmPart, TimelineEntry,
+    Exchange, HostSetup, ScriptSource, ShellSession, Start, SwarmPart, TimelineEntry,
 };
 use sim_core::model::{HostId, ObjectId, Setup, ZoneId};
 use sim_core::record::Keep;

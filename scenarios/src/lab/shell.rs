@@ -144,7 +144,6 @@ impl Shell {
     }
 
     /// The host name of the container in which the next line runs.
-    #[doc(hidden)]
     #[must_use]
     pub fn container(&self) -> Option<String> {
         self.inside.as_ref().map(|inside| inside.hostname.clone())
@@ -178,7 +177,6 @@ impl Shell {
     }
 
     /// Runs a program in a container of a host, as `docker exec` does.
-    #[doc(hidden)]
     pub fn exec(
         host: HostId,
         container: &str,

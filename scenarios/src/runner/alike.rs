@@ -56,13 +56,11 @@ impl Alike<'_> {
     }
 
     /// Like [`Alike::run`], without [`RunOutcome::state_hashes`], which saves a sixth of a small run.
-    #[doc(hidden)]
     pub fn run_without_state_hashes(&self, seed: u64, finished: &mut dyn FnMut(usize, &RunOutcome)) {
         self.run_for_figures(seed, |_| None, finished);
     }
 
     /// Like [`Alike::run_without_state_hashes`], with time series if `series` asks for them for any of the scenarios.
-    #[doc(hidden)]
     pub fn run_for_figures(
         &self,
         seed: u64,

@@ -1,7 +1,6 @@
 //! A run that pauses, so that forks of it can each get further entries. Their common past is simulated once.
 use reports::locale::Locale;
 use sim_core::kernel::{SimTime, SortedMap};
-use sim_core::model::Setup;
 use sim_core::model::setup::Stimulus;
 use sim_core::record::Keep;
 

@@ -288,7 +288,7 @@ impl<'a> RunState<'a> {
         let (mut simulation, recorder) = cluster.into_parts();
         let command_errors = judge.command_errors(&scenario, simulation.view());
         let (judgements, untested) = judge.finish(&scenario, (&recorder, &simulation), &controllers, locale);
-        let mut recording = recorder.finish(&simulation);
+        let recording = recorder.finish(&simulation);
         recording.check_obstacles(&mut simulation);
         let notes = VerdictNotes { untested, controllers, ..VerdictNotes::default() };
         RunOutcome { recording, judgements, state_hashes, simulation, command_errors, notes }

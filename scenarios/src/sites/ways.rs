@@ -22,6 +22,7 @@ const WEB_PORTS: [u16; 2] = [80, 443];
 pub struct Source {
     /// The full name of the service that answers.
     pub service: String,
+    /// How the requests get there.
     pub way: Way,
 }
 
@@ -39,9 +40,11 @@ pub enum Way {
 /// A published TCP port.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Port {
+    /// The port on the hosts.
     pub published: u16,
     /// The port in the container.
     pub target: u16,
+    /// Whether all nodes have it, or only those with a task.
     pub mode: PublishMode,
 }
 
@@ -50,11 +53,13 @@ pub struct Port {
 pub struct Route {
     /// The full name of the proxy's service.
     pub proxy: String,
+    /// Which proxy it is.
     pub kind: ProxyKind,
     /// True if neither the stack nor the dump has the proxy.
     pub is_assumed: bool,
     /// The port of the proxy that gets the requests.
     pub port: Port,
+    /// An address that the route matches.
     pub url: RequestUrl,
     /// The port of the service, if its labels name exactly one.
     pub target: Option<u16>,

@@ -1,7 +1,6 @@
 //! Controllers that have no program, and interrupts that have hit no request.
 use reports::analysis::controllers::{ControllerLog, Tick};
 use reports::analysis::untested::UntestedKind;
-use sim_core::model::Setup;
 
 use crate::controllers::{DeclaredController, DeclaredInterrupt};
 use crate::declared::{Gap, Reason};

@@ -24,7 +24,7 @@ use crate::model::details::DetailsByCommand;
 use crate::model::setup::{Images, Needs, Setup};
 use crate::model::{
     AppliedFault, ContainerEvent, Fact, FactId, FactRecord, FaultLog, HostId, IdMap, NetworkId, NodeId,
-    Place, ProxyFact, ProxyFailure, Service, ServiceId, ServiceMode, Subject, TaskId, TaskState,
+    Place, Service, ServiceId, ServiceMode, Subject, TaskId, TaskState,
 };
 use crate::store::Store;
 use crate::volumes::Volumes;

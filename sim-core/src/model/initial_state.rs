@@ -222,13 +222,6 @@ impl FailureScope {
 }
 
 impl InitialState {
-    pub(crate) const NONE: InitialState = InitialState {
-        down: BTreeSet::new(),
-        tasks: BTreeMap::new(),
-        failures: BTreeMap::new(),
-        ingress: InitialIngress::Standard,
-    };
-
     /// How a task fails that starts on a host.
     #[must_use]
     pub fn failure(&self, task: &Task, host: HostId, setup: &Setup) -> Option<&TaskFailure> {

@@ -14,7 +14,7 @@ use crate::model::setup::{ClientCommand, Settings};
 use crate::model::{CommandId, Fact, FactId, HostId};
 use crate::protocol::{
     ApiCall, ApiRead, ApiRequest, CallError, CallId, CallResult, ClientTimer, Component, Effects,
-    EngineRequest, HostRequest, Request, Response, RpcMessage, SwarmRequest, Timer,
+    EngineRequest, HostRequest, Request, Response, RpcMessage, Timer,
 };
 
 /// How long a shell takes from the end of one client to the first request of the next.

@@ -6,7 +6,7 @@ use super::container_times::{ContainerIndex, ContainerTimes};
 use super::{EventLog, LogId};
 use crate::kernel::trace::{LogPlace, Trace};
 use crate::kernel::{Shared, SimTime, SortedMap};
-use crate::model::{Fact, FactId, FactRecord, HostId, NodeId, TaskId};
+use crate::model::{Fact, FactId, HostId, NodeId, TaskId};
 use crate::store::{ChangeSet, emit_facts};
 
 /// How many lists of one task are kept for sharing.

@@ -34,7 +34,7 @@ fn disturbed_cluster(spec: ServiceSpec, faults: &[(u64, Fault)]) -> Setup {
         setup.hosts.insert(HostId(number), host);
     }
     let create = ServiceCreate { spec, networks: Vec::new(), wait: ClientWait::Detach, resolve_image: true };
-    let command = Arc::new(DockerCommand::Service(ServiceCommand::Create(Box::new(create))));
+    let command = DockerCommand::Service(ServiceCommand::Create(Box::new(create)));
     let commands = vec![ClientCommand::new(CommandId(0), "service create", command)];
     let create = Stimulus::Commands { host: None, commands };
     setup.timeline.push(TimelineEntry { at: SimTime::from_secs(600), stimulus: create });
@@ -111,3 +111,11 @@ proptest! {
         prop_assert_eq!(run(true), run(false));
     }
 }
+const _: [u8; 0] = [0; size_of::<crate::model::Fact>()]; //PROBE
+const _: [u8; 0] = [0; size_of::<crate::model::RequestsFailed>()]; //PROBE
+const _: [u8; 0] = [0; size_of::<crate::model::DataFact>()]; //PROBE
+const _: [u8; 0] = [0; size_of::<crate::model::ProxyFact>()]; //PROBE
+const _: [u8; 0] = [0; size_of::<crate::model::OomKill>()]; //PROBE
+const _: [u8; 0] = [0; size_of::<crate::model::NeedFact>()]; //PROBE
+const _: [u8; 0] = [0; size_of::<crate::model::InfrastructureEvent>()]; //PROBE
+const _: [u8; 0] = [0; size_of::<crate::model::standalone::StandaloneFact>()]; //PROBE

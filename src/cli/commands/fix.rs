@@ -2,7 +2,7 @@
 use std::path::Path;
 
 use from_stack::inputs::Question;
-use plans::{FixedFiles, PlanOptions, PlanReport};
+use plans::{FixedFiles, Plan, PlanOptions};
 use stacks::StackFile;
 
 use super::plan::guarded;
@@ -88,7 +88,7 @@ impl Fix {
 }
 
 /// Says which advice of the plan after a fix remains, and why.
-pub(crate) fn list_unwritten(report: &PlanReport, before: &[StackFile], after: &[StackFile]) {
+pub(crate) fn list_unwritten(report: &Plan, before: &[StackFile], after: &[StackFile]) {
     let names = before.iter().map(|file| file.name.as_str()).collect::<Vec<_>>().join(", ");
     let lines = report.unwritten_advice();
     if !lines.is_empty() {

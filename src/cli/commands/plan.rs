@@ -14,7 +14,7 @@ use from_stack::error::PlanError;
 use from_stack::inputs::{Neighbour, Question, Target};
 use indicatif::ProgressBar;
 use plans::findings::ScenarioFile;
-use plans::{Acceptance, Inputs, Level, PlanOptions, PlanReport, PlanSet, Verdict};
+use plans::{Acceptance, Inputs, Level, Plan, PlanOptions, PlanSet, Verdict};
 use stacks::{Client, StackFile};
 
 use self::older::Older;
@@ -135,7 +135,7 @@ pub(crate) fn run(arguments: &PlanArguments) -> Result<ExitStatus, CliError> {
     set.check_services(&with_service_keys(&arguments.accept, &services)).map_err(refusal)?;
     let mut outputs = Transaction::default();
     if let Some(path) = &arguments.scenarios {
-        let all = set.reports.iter().flat_map(PlanReport::scenarios);
+        let all = set.reports.iter().flat_map(Plan::scenarios);
         let files: Vec<_> = all.map(|file| (&*file.name, &*file.text)).collect();
         outputs = ScenarioFolder { path, inputs, mark: ScenarioFile::MARK, content: Content::Public }
             .stage(&files)?;

@@ -4,7 +4,6 @@ use sim_core::model::{Subnet, SwarmPort};
 
 /// An option of a service that advice can set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum ServiceOption {
     /// The command of the health check.
     HealthTest,
@@ -114,7 +113,6 @@ impl ServiceOption {
 
 /// An option with the advised value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Setting {
     /// The option.
     pub option: ServiceOption,
@@ -124,7 +122,6 @@ pub struct Setting {
 
 /// The value of a setting.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SettingValue {
     /// A value that is spelled alike on a command line and in a stack file: `start-first`, `5s`.
     Literal(String),
@@ -164,7 +161,6 @@ impl Setting {
 
 /// What a rule has changed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Change {
     /// Settings of the service that receives the requests.
     Settings(Vec<Setting>),
@@ -202,25 +198,19 @@ pub enum Change {
     /// A setting for each of several services, by their names.
     SettingOfEach(Vec<(String, Setting)>),
     /// A constraint is replaced or removed.
-    #[doc(hidden)]
     Constraint { old: String, new: Option<String> },
     /// The service is deployed with the credentials of the client.
-    #[doc(hidden)]
     RegistryAuth,
     /// The heartbeat period of the swarm.
-    #[doc(hidden)]
     Heartbeat(SimDuration),
     /// A network is created with another subnet.
-    #[doc(hidden)]
     Subnet { network: String, subnet: Subnet },
     /// A further command, without `docker`.
-    #[doc(hidden)]
     Command { line: String, at: SimTime },
 }
 
 impl Change {
     /// The unquoted arguments with which `docker service update` makes this change. None if it cannot.
-    #[doc(hidden)]
     #[must_use]
     pub fn update_flags(&self) -> Option<Vec<String>> {
         let mut words = Vec::new();

@@ -99,7 +99,6 @@ impl Draft {
     }
 
     /// Adds what is known about an obstacle, from which its repairs take their values.
-    #[doc(hidden)]
     #[must_use]
     pub fn knowing(mut self, evidence: Evidence) -> Self {
         let fitting_memory_bytes = evidence.fitting_memory_bytes.or(self.evidence.fitting_memory_bytes);
@@ -108,7 +107,6 @@ impl Draft {
     }
 
     /// Gives the service a profile that is derived already. Otherwise it follows from the set-up and the deployment.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_profile(mut self, profile: Option<&Profile>) -> Self {
         if let Some(profile) = profile {

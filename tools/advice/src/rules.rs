@@ -108,7 +108,6 @@ pub mod named {
 
 /// A piece of advice. It is only given after a simulation has shown that it helps.
 #[derive(Debug)]
-#[non_exhaustive]
 pub struct Rule {
     /// What sentences call it: `healthcheck`.
     pub name: &'static str,
@@ -140,7 +139,6 @@ pub struct Rule {
 
 /// What goes wrong in a planned deployment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Symptom {
     /// Requests fail, or no task runs.
     Outage,
@@ -196,14 +194,12 @@ impl Rule {
     }
 
     /// Why it is not advised for the service of a draft. None if it may be tried.
-    #[doc(hidden)]
     #[must_use]
     pub fn withheld(&self, draft: &Draft) -> Option<Withheld> {
         self.risks().find_map(|risk| draft.withheld(risk))
     }
 
     /// All that it can do to a service.
-    #[doc(hidden)]
     pub fn risks(&self) -> impl Iterator<Item = DataRisk> {
         [self.data_risk].into_iter().chain(self.repeats_program.then_some(DataRisk::Repetition))
     }

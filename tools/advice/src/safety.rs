@@ -1,12 +1,10 @@
 //! The one judge of advice. Where no run would show the harm, it goes by the profile of the service, and in doubt withholds.
 use reports::analysis::profile::{Answer, Danger, Data, Profile, Withheld};
-use scenarios::profile::data_of;
-use sim_core::model::{ServiceMode, ServiceSpec, Setup, UpdateOrder};
+use sim_core::model::{ServiceMode, ServiceSpec, UpdateOrder};
 
 /// How advice can harm a service with a writable volume or bind mount. A trial only shows the harm if the image
 /// describes its data.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum DataRisk {
     /// The advice cannot harm data.
     None,

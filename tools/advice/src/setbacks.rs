@@ -259,7 +259,7 @@ impl RepairSearch<'_> {
         let verdict = RepairVerdict::Tested { effect, caveat };
         let note =
             RepairNote { subject, verdict, counts_requests: is_new && caveat.is_none() && losses.is_some() };
-        trial.remedy(losses.unwrap_or_default().of_repair(note))
+        Remedy { repair: Some(note), ..trial.remedy(losses.unwrap_or_default()) }
     }
 
     /// True if the sentence for a problem has to protect the data of the service.
@@ -304,13 +304,8 @@ impl RepairSearch<'_> {
 /// The sentence of the table for a problem, if it has one.
 fn untested(subject: RepairSubject, service: &str, problem: Problem, has_data: bool) -> Option<Remedy> {
     let verdict = RepairVerdict::Untested { repair: repairs_for(problem).manual?, has_data };
-    Some(Remedy {
-        with: String::new(),
-        with_service: String::new(),
-        service: service.to_owned(),
-        changes: 0,
-        losses: LossCounts::default().of_repair(RepairNote { subject, verdict, counts_requests: false }),
-    })
+    let note = RepairNote { subject, verdict, counts_requests: false };
+    Some(Remedy { repair: Some(note), ..Remedy::untried(service) })
 }
 
 impl RepairTrial {

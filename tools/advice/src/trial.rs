@@ -295,20 +295,17 @@ impl Trial {
     }
 
     /// The changed scenario.
-    #[doc(hidden)]
     #[must_use]
     pub fn scenario(&self) -> &Scenario {
         &self.scenario
     }
 
     /// The rules that it applies.
-    #[doc(hidden)]
     pub fn rules(&self) -> impl Iterator<Item = &'static Rule> {
         self.steps.iter().map(|step| &RULES[step.rule])
     }
 
     /// What reports need to know about this trial, given the losses of its run.
-    #[doc(hidden)]
     #[must_use]
     pub fn remedy(&self, losses: LossCounts) -> Remedy {
         let blocked = self.baseline.blocked.get(&self.service).filter(|_| self.rules().any(adds_replicas));
@@ -317,13 +314,15 @@ impl Trial {
             with_service: self.with_service(),
             service: self.service.clone(),
             changes: self.changes,
-            losses: losses.hiding(blocked.cloned().unwrap_or_default()).with_steps(self.fix.clone()),
+            losses: losses.hiding(blocked.cloned().unwrap_or_default()),
+            steps: self.fix.clone(),
+            repair: None,
+            withheld: None,
         }
     }
 
     /// Runs the changed scenario with its first fault and all that follows a little later or, without faults, with another
     /// seed. None if that takes too much work, or if data suffers a new harm.
-    #[doc(hidden)]
     #[must_use]
     pub fn run_with_other_timing(&self) -> Option<RunOutcome> {
         let mut scenario = self.scenario.clone();
@@ -347,7 +346,6 @@ impl Trial {
     }
 
     /// A trial like this one that changes nothing of `scenario`, to compare it with.
-    #[doc(hidden)]
     #[must_use]
     pub fn unchanged(&self, scenario: &Scenario) -> Trial {
         self.with_setup(scenario.setup.clone())
@@ -396,14 +394,12 @@ impl Trial {
     }
 
     /// The number of runs that [`Trial::run`] makes.
-    #[doc(hidden)]
     #[must_use]
     pub fn run_count(&self) -> usize {
         1 + self.baseline.poll_shifts().len()
     }
 
     /// Makes one of the runs of [`Trial::run`], and returns None in the same cases. Number 0 has the usual polls.
-    #[doc(hidden)]
     #[must_use]
     pub fn run_number(&self, number: usize) -> Option<RunOutcome> {
         let mut scenario = Cow::Borrowed(&self.scenario);

@@ -28,7 +28,6 @@ const TABLE_OBJECTS_MAX: usize = 1_000;
 
 /// Who sends a request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Caller {
     /// The connection of the `docker` program. `None` for other clients.
     docker: Option<u64>,

@@ -276,10 +276,9 @@ impl Endpoint {
         let address = attachment.addresses.first().copied();
         let mut subnets = network.allocated.iter().flatten().map(|allocated| allocated.subnet);
         let subnet = address.and_then(|address| subnets.find(|subnet| subnet.contains(address)));
-        let mut ipam = EndpointIpamConfig::default();
-        ipam.ipv4_address = address_text(address);
-        let mut config = EndpointConfig::default();
-        config.ipam_config = Some(ipam);
+        let ipam =
+            EndpointIpamConfig { ipv4_address: address_text(address), ..EndpointIpamConfig::default() };
+        let config = EndpointConfig { ipam_config: Some(ipam), ..EndpointConfig::default() };
         Endpoint {
             network_id: network.id.text(seed),
             network_name: network.name().to_owned(),

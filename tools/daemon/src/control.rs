@@ -34,7 +34,6 @@ const NOT_FOUND: u8 = 127;
 
 /// The result of a line of `ctl`.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum ControlAnswer {
     /// The output of a command of `ctl` itself.
     Own(String),

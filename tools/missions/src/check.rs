@@ -25,7 +25,6 @@ use super::{Claim, Mission, Probe, RUNS, seen, services};
 
 /// What became of a solution.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Report {
     /// Why the solution could not be tested. `checks` is then empty.
     pub refusal: Option<String>,
@@ -41,7 +40,6 @@ pub struct Report {
 
 /// The result of a check.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct CheckResult {
     /// The number of runs in which it failed.
     pub failed_runs: u64,
@@ -51,7 +49,6 @@ pub struct CheckResult {
 
 /// A run in which a check failed.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Failure {
     /// Its seed.
     pub seed: u64,
@@ -92,7 +89,6 @@ impl Report {
     }
 
     /// The first docker command that has failed, as a sentence. None if the goal is reached all the same.
-    #[doc(hidden)]
     #[must_use]
     pub fn failed_command(&self, locale: Locale) -> Option<String> {
         let (line, error) =

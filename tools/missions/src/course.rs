@@ -5,7 +5,6 @@ use super::{Mission, read};
 
 /// A mission of the course.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Entry {
     /// The number that also finds it, and never changes. A new mission gets the next one, wherever it stands. Learners see
     /// its position instead.
@@ -18,7 +17,6 @@ pub struct Entry {
 
 /// A chapter of the course.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Chapter {
     name: &'static str,
     /// Its missions, in the order in which they build on each other.
@@ -101,7 +99,6 @@ impl Entry {
     }
 
     /// Its place in the course, from 1 on.
-    #[doc(hidden)]
     #[must_use]
     pub fn position(&self) -> usize {
         entries().take_while(|entry| entry.name != self.name).count() + 1

@@ -44,7 +44,6 @@ const VIEWS: [&str; 5] = ["hosts", "loop", "placement", "network", "raft"];
 
 /// A mission. In its texts, commands and names stand between backticks.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Mission {
     /// Its name.
     pub name: String,
@@ -78,7 +77,6 @@ pub struct Mission {
 
 /// Something to do, and what it shows.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Step {
     /// What to do.
     pub say: String,
@@ -103,7 +101,6 @@ pub struct Step {
 
 /// What a learner has to reach.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Goal {
     /// The goal in words.
     pub say: String,
@@ -122,7 +119,6 @@ pub struct Goal {
 
 /// A part of a goal.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Check {
     /// The part in words.
     pub say: String,
@@ -133,7 +129,6 @@ pub struct Check {
 
 /// The scenario in which a learner begins.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Opening {
     /// Its text.
     pub scenario: String,
@@ -192,13 +187,11 @@ impl Mission {
     }
 
     /// All its lines that reach the goal: the solution, and then the other right ones.
-    #[doc(hidden)]
     pub fn solutions(&self) -> impl Iterator<Item = &str> {
         std::iter::once(&self.solution).chain(&self.also_right).map(|solution| solution.value.as_str())
     }
 
     /// Lines that look right and do not reach the goal.
-    #[doc(hidden)]
     pub fn wrong_solutions(&self) -> impl Iterator<Item = &str> {
         self.wrong.iter().map(|solution| solution.value.as_str())
     }

@@ -212,9 +212,10 @@ impl<'a> Stage<'a> {
         if !of_shapes.is_empty() {
             return ScenarioErrors::new(of_shapes);
         }
-        let moved = |error: &ScenarioError| ScenarioError {
-            at: source.location(place_of(&tree, &error.at.pointer), ""),
-            ..error.clone()
+        let moved = |error: &ScenarioError| {
+            let mut error = error.clone();
+            error.at = source.location(place_of(&tree, &error.at.pointer), "");
+            error
         };
         ScenarioErrors::new(errors.iter().map(moved).collect())
     }

@@ -14,7 +14,6 @@ use super::{Mission, RUNS, Report};
 
 /// Something that is wrong with a mission, although its file is valid.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Flaw {
     /// The line of the file; 0 for the whole mission.
     pub line: usize,

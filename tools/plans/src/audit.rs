@@ -43,25 +43,24 @@ use dumps::engine::LocalEngine;
 use scenarios::budget::Meter;
 use scenarios::known_images::ImagesFile;
 use scenarios::sites::SiteList;
+use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::metrics::obstacles::Breakdown;
 use sim_core::model::obstacle::ObstacleKind;
-use sim_core::kernel::{SimDuration, SortedSet};
 use stacks::{Client, Location, StackFile};
 
 use self::events::{Event, Kind};
 use self::harm::{Case, Harm, Length};
 use self::model::Model;
-use self::trial::Outcome;
-use from_stack::error::PlanError;
-use crate::findings::Level;
-use crate::findings::accept::Acceptance;
-use from_stack::trial::in_parallel;
 pub(crate) use self::profiles::ProfileText;
 pub(crate) use self::single_node::SingleNode;
+use self::trial::Outcome;
+use crate::findings::Level;
+use crate::findings::accept::Acceptance;
+use from_stack::error::PlanError;
+use from_stack::trial::in_parallel;
 
 /// The cluster that is audited.
 #[derive(Clone, Copy)]
-#[non_exhaustive]
 pub enum AuditTarget<'a> {
     /// A real one.
     Dump(&'a Dump),
@@ -71,7 +70,6 @@ pub enum AuditTarget<'a> {
 
 /// A stack on an assumed cluster.
 #[derive(Clone, Copy)]
-#[non_exhaustive]
 pub struct AuditedStack<'a> {
     /// Its name.
     pub name: &'a str,
@@ -93,7 +91,6 @@ impl<'a> AuditedStack<'a> {
 
 /// The settings of an audit.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct AuditOptions {
     /// The number of managers of an assumed cluster. Default: 3.
     pub managers: u16,
@@ -103,10 +100,8 @@ pub struct AuditOptions {
     pub images: Option<ImagesFile>,
     /// The risks that are accepted, besides those that stack files accept. Default: none.
     pub accept: Vec<Acceptance>,
-    #[doc(hidden)]
     pub engine: LocalEngine,
     /// If set, these flags and the files replace the numbers of nodes.
-    #[doc(hidden)]
     pub cluster: Option<from_stack::inputs::stated::ClusterFlags>,
 }
 
@@ -125,7 +120,6 @@ impl Default for AuditOptions {
 
 /// What will hurt a cluster.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Audit {
     /// True if the cluster is assumed for stack files.
     pub is_assumed: bool,
@@ -178,7 +172,6 @@ pub(crate) enum Inherent {
 
 /// Harm with one cause.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Risk {
     /// Its cause, for programs: `local-volume`.
     pub code: &'static str,
@@ -222,7 +215,6 @@ pub struct Risk {
 
 /// A change that was tried against a risk.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct RiskFix {
     /// The change in words.
     pub text: String,
@@ -239,7 +231,6 @@ pub struct RiskFix {
 
 /// What one event does to one service.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct RiskCase {
     /// The event, for programs: `loss`, `drain`, `cold-start`, `engine-restart`, `task-failures`, `update`, `broken-image`, `missing-image` or `none`.
     pub event: &'static str,

@@ -21,13 +21,13 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use dumps::Dump;
 use dumps::engine::LocalEngine;
-use dumps::secrets::MaskedError;
-use dumps::pasted::Pasted;
 use dumps::objects::node_names;
+use dumps::pasted::Pasted;
+use dumps::secrets::MaskedError;
 use scenarios::budget::Meter;
 use sim_core::kernel::SortIndirect;
-use sim_core::model::obstacle::ObstacleKind;
 use sim_core::model::command::STACK_LABEL;
+use sim_core::model::obstacle::ObstacleKind;
 
 use self::case::Case;
 pub use self::diagnoses::page;

@@ -24,20 +24,19 @@ mod witness;
 
 pub use reports::document::Level;
 use std::cmp::Reverse;
-use std::ops::{Deref, DerefMut};
 
 use reports::analysis::profile::Withheld;
-use sim_core::kernel::{SortIndirect, SimDuration, SortedSet};
+use sim_core::kernel::{SimDuration, SortIndirect, SortedSet};
 use stacks::{Location, Stack};
 
 use self::accept::Accepted;
-use self::kinds::KINDS;
-use from_stack::trial::{NodeReason, RequestLoss, Runs, ServiceOutcome, ServicePlan, full_name};
-use from_stack::words::{full_list, grouped};
 pub use self::advice::{Advice, Setting};
 pub(crate) use self::advice::{in_words, summarize_settings};
 pub(crate) use self::failing::Failing;
+use self::kinds::KINDS;
 pub(crate) use self::witness::{Proof, Witness};
+use from_stack::trial::{NodeReason, RequestLoss, Runs, ServiceOutcome, ServicePlan, full_name};
+use from_stack::words::{full_list, grouped};
 
 /// Something that an operator should know.
 #[derive(Clone, Debug)]
@@ -62,26 +61,6 @@ pub struct Finding {
     pub requests: Option<RequestLoss>,
     /// What helps, as runs have shown.
     pub advice: Vec<Advice>,
-}
-
-impl Finding {
-    /// The topic of the finding's kind.
-    pub(crate) fn topic(&self) -> Option<Topic> {
-        KINDS.iter().find(|kind| kind.code == self.code).map(|kind| kind.topic)
-    }
-
-    /// True for a warning or problem about requests that fail, or about a service without a task.
-    pub(crate) fn is_about_requests(&self) -> bool {
-        self.topic() == Some(Topic::Requests) && self.level != Level::Note
-    }
-}
-
-/// A [`Finding`] with further details, such as its line and its diff. It dereferences to the finding.
-#[derive(Clone, Debug)]
-#[non_exhaustive]
-pub struct ReportedFinding {
-    /// What an operator should know.
-    pub finding: Finding,
     /// True if the change brings it about. False if any update of the old files has it too.
     pub is_new: bool,
     /// The line of the stack files that it is about.
@@ -138,7 +117,17 @@ impl ScenarioFile {
     pub const MARK: &'static str = "# Written by swarm-sim plan.";
 }
 
-impl ReportedFinding {
+impl Finding {
+    /// The topic of the finding's kind.
+    pub(crate) fn topic(&self) -> Option<Topic> {
+        KINDS.iter().find(|kind| kind.code == self.code).map(|kind| kind.topic)
+    }
+
+    /// True for a warning or problem about requests that fail, or about a service without a task.
+    pub(crate) fn is_about_requests(&self) -> bool {
+        self.topic() == Some(Topic::Requests) && self.level != Level::Note
+    }
+
     /// True for a warning, a problem or an inherent interruption. A plan with one of them does not say that all is well.
     pub(crate) fn matters(&self) -> bool {
         self.level != Level::Note || self.is_inherent
@@ -219,49 +208,6 @@ impl ReportedFinding {
     }
 }
 
-impl From<Finding> for ReportedFinding {
-    fn from(finding: Finding) -> Self {
-        let keys = finding.service.iter().flat_map(|name| ["services".to_owned(), name.clone()]).collect();
-        ReportedFinding {
-            claim: finding.text.trim_end_matches('.').to_owned(),
-            finding,
-            is_new: true,
-            at: None,
-            diff: None,
-            is_transient: false,
-            until: None,
-            dormant_level: None,
-            is_inherent: false,
-            keys,
-            subject: String::new(),
-            failing: None,
-            witness: None,
-            scenario: None,
-            partial_loss: None,
-            counts_start: false,
-            rests_on_assumed_nodes: false,
-            cause: None,
-            other_services: Vec::new(),
-            unwritten: None,
-            withheld: None,
-        }
-    }
-}
-
-impl Deref for ReportedFinding {
-    type Target = Finding;
-
-    fn deref(&self) -> &Finding {
-        &self.finding
-    }
-}
-
-impl DerefMut for ReportedFinding {
-    fn deref_mut(&mut self) -> &mut Finding {
-        &mut self.finding
-    }
-}
-
 /// The text of a finding, with a short form (`claim`) for summaries. A single clause is its own claim.
 #[derive(Clone)]
 pub(crate) struct Statement {
@@ -290,14 +236,15 @@ pub(crate) struct Kind {
     /// Its explanation as Markdown for a cell of a table: sentences without their full stops. The first can stand alone.
     pub(crate) meaning: &'static [&'static str],
     /// Its findings in a deployment.
-    pub(crate) find: fn(&Evidence<'_>) -> Vec<ReportedFinding>,
+    pub(crate) find: fn(&Evidence<'_>) -> Vec<Finding>,
 }
 
 impl Kind {
     /// A finding of this kind at its usual level, about `service` or else the whole stack.
-    pub(crate) fn finding(&self, service: Option<&str>, text: impl Into<Statement>) -> ReportedFinding {
+    pub(crate) fn finding(&self, service: Option<&str>, text: impl Into<Statement>) -> Finding {
         let Statement { claim, text } = text.into();
-        let finding = Finding {
+        let keys = service.iter().flat_map(|name| ["services".to_owned(), (*name).to_owned()]).collect();
+        Finding {
             code: self.code,
             level: self.level,
             service: service.map(str::to_owned),
@@ -308,8 +255,27 @@ impl Kind {
             times: None,
             requests: None,
             advice: Vec::new(),
-        };
-        ReportedFinding { claim, ..finding.into() }
+            claim,
+            is_new: true,
+            at: None,
+            diff: None,
+            is_transient: false,
+            until: None,
+            dormant_level: None,
+            is_inherent: false,
+            keys,
+            subject: String::new(),
+            failing: None,
+            witness: None,
+            scenario: None,
+            partial_loss: None,
+            counts_start: false,
+            rests_on_assumed_nodes: false,
+            cause: None,
+            other_services: Vec::new(),
+            unwritten: None,
+            withheld: None,
+        }
     }
 }
 
@@ -337,10 +303,10 @@ pub(crate) struct Evidence<'a> {
 
 impl Evidence<'_> {
     /// Calls `find` for each service with its outcome in every run, and collects the findings.
-    pub(crate) fn each_service<F: IntoIterator<Item = ReportedFinding>>(
+    pub(crate) fn each_service<F: IntoIterator<Item = Finding>>(
         &self,
         find: impl Fn(&Runs<'_>, &ServicePlan, &[&ServiceOutcome]) -> F,
-    ) -> Vec<ReportedFinding> {
+    ) -> Vec<Finding> {
         let of_service = |service: &ServicePlan| {
             let outcomes: Vec<&ServiceOutcome> = self.runs.of(&full_name(self.runs, &service.name)).collect();
             find(self.runs, service, &outcomes)
@@ -354,15 +320,15 @@ impl Evidence<'_> {
     }
 
     /// The findings of all kinds.
-    pub(crate) fn findings(&self) -> Vec<ReportedFinding> {
-        let mut findings: Vec<ReportedFinding> = KINDS.iter().flat_map(|kind| (kind.find)(self)).collect();
+    pub(crate) fn findings(&self) -> Vec<Finding> {
+        let mut findings: Vec<Finding> = KINDS.iter().flat_map(|kind| (kind.find)(self)).collect();
         findings.iter_mut().for_each(|finding| witness::attach_if_missing(finding, self.runs));
         findings
     }
 }
 
 /// Marks what is accepted, puts the worst first, and makes one finding of those with one cause.
-pub(crate) fn rank(findings: &mut Vec<ReportedFinding>, accepted: &Accepted) {
+pub(crate) fn rank(findings: &mut Vec<Finding>, accepted: &Accepted) {
     for finding in findings.iter_mut() {
         finding.is_accepted = accepted.has(finding.service.as_deref(), finding.code);
     }
@@ -372,10 +338,10 @@ pub(crate) fn rank(findings: &mut Vec<ReportedFinding>, accepted: &Accepted) {
 }
 
 /// Puts accepted findings last, new ones before standing ones, and then sorts by falling level.
-fn sort_worst_first(findings: &mut [ReportedFinding]) {
+fn sort_worst_first(findings: &mut [Finding]) {
     // Data in danger matters more than an outage of its service, also if the harm is not certain.
     let is_data_warning =
-        |finding: &&ReportedFinding| finding.topic() == Some(Topic::Data) && finding.level == Level::Warning;
+        |finding: &&Finding| finding.topic() == Some(Topic::Data) && finding.level == Level::Warning;
     let endangered: SortedSet<_> =
         findings.iter().filter(is_data_warning).map(|finding| finding.service.clone()).collect();
     findings.sort_indirect_by_key(|finding| {
@@ -390,7 +356,7 @@ fn sort_worst_first(findings: &mut [ReportedFinding]) {
 
 /// Merges findings with the same cause, kind, level and status into the first of them, which then names the other
 /// services.
-fn merge_by_cause(findings: &mut Vec<ReportedFinding>) {
+fn merge_by_cause(findings: &mut Vec<Finding>) {
     let keyed = std::mem::take(findings).into_iter().enumerate().map(|(index, finding)| {
         // The index gives a finding without a cause a group of its own.
         let cause = finding.cause.clone().ok_or(index);
@@ -398,7 +364,7 @@ fn merge_by_cause(findings: &mut Vec<ReportedFinding>) {
     });
     for (_, mut group) in grouped(keyed) {
         let mut first = group.remove(0);
-        first.other_services = group.into_iter().filter_map(|finding| finding.finding.service).collect();
+        first.other_services = group.into_iter().filter_map(|finding| finding.service).collect();
         if !first.other_services.is_empty() {
             first.text = format!("{} The same holds for {}.", first.text, full_list(&first.other_services));
         }
@@ -407,7 +373,7 @@ fn merge_by_cause(findings: &mut Vec<ReportedFinding>) {
 }
 
 /// Keeps a reason that several findings of a service share only in the first of them.
-fn remove_repeated_reasons(findings: &mut [ReportedFinding]) {
+fn remove_repeated_reasons(findings: &mut [Finding]) {
     let mut given = SortedSet::new();
     for finding in findings {
         let service = finding.service.clone();

@@ -2,15 +2,15 @@
 //! values, and withhold them for the same risks to data.
 use std::cell::RefCell;
 
-use reports::locale::Locale;
 use advice::evidence::Evidence;
 use advice::repairs::repairs_for;
 use advice::{Change, Draft, Rule, Setting};
+use reports::locale::Locale;
 use scenarios::known_images;
 use scenarios::profile::Profiles;
-use sim_core::model::obstacle::Obstacle;
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{ClientWait, ResolveImage, ServiceCreate, StackDeploy};
+use sim_core::model::obstacle::Obstacle;
 use sim_core::model::{ServiceSpec, Setup};
 
 /// Edits the services of one cluster.

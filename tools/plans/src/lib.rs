@@ -15,9 +15,6 @@ pub mod plan;
 mod render;
 
 pub use findings::accept::{Acceptance, AcceptanceError};
-pub use findings::{Advice, Finding, Level, ReportedFinding, Setting};
-pub use plan::{
-    AppliedAdvice, FixedFiles, Plan, PlanOptions, PlanReport, PlanSet, Verdict, fix, plan, plan_report,
-    plan_with,
-};
+pub use findings::{Advice, Finding, Level, Setting};
 pub use from_stack::inputs::Inputs;
+pub use plan::{AppliedAdvice, FixedFiles, Plan, PlanOptions, PlanSet, Verdict, fix, plan, plan_with};

@@ -11,23 +11,23 @@ mod without_runs;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use scenarios::health_checks;
 use scenarios::budget::{Meter, Share};
+use scenarios::health_checks;
 use scenarios::known_images::{self, ImagesFile};
-use sim_core::model::setup::by_image::{has_image_key, image_key};
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::HostId;
+use sim_core::model::setup::by_image::{has_image_key, image_key};
 use sim_core::model::setup::{OnStop, Ties, image_name};
 
 pub use self::fix::{AppliedAdvice, FixedFiles, fix, metered_fix};
-pub use self::report::{PlanReport, PlanSet};
+pub use self::report::{Plan, PlanSet};
 pub(crate) use self::report::{is_calm, merged};
-use from_stack::assumption::Assumption;
 use crate::doctor::Diagnosis;
-use from_stack::error::PlanError;
 use crate::findings::accept::{Acceptance, Accepted};
 use crate::findings::kinds::refused;
-use crate::findings::{self, Evidence, Finding, Level, ReportedFinding, baseline, reach, unchanged, weight};
+use crate::findings::{self, Evidence, Finding, Level, baseline, reach, unchanged, weight};
+use from_stack::assumption::Assumption;
+use from_stack::error::PlanError;
 use from_stack::inputs::assumed::NodeSize;
 use from_stack::inputs::{Basis, Inputs, Prepared, Question, Target};
 use from_stack::trial::exits::fails_unseen;
@@ -40,33 +40,6 @@ const RUNS_MAX: u64 = 20;
 const CHANGES_MAX: u64 = 80;
 /// A longer pull weighs on the times of a plan.
 const SLOW_PULL: SimDuration = SimDuration::from_secs(20);
-
-/// What a deployment will do.
-#[derive(Clone, Debug)]
-pub struct Plan {
-    /// The name of the stack.
-    pub stack: String,
-    /// True if the cluster does not have it yet.
-    pub is_new: bool,
-    /// Its services by name, those that the files no longer have included.
-    pub services: Vec<ServicePlan>,
-    /// The number of networks that are created.
-    pub new_networks: u64,
-    /// Keys of the files that docker ignores: `services.api.depends_on`.
-    pub ignored_keys: Vec<String>,
-    /// What the deployment does to the users of the services, the worst first.
-    pub findings: Vec<Finding>,
-    /// What happens if something else goes wrong.
-    pub what_if: Vec<WhatIf>,
-    /// What happens second by second in one of the runs.
-    pub story: String,
-    /// When the deployment begins in this story.
-    pub begins: SimTime,
-    /// The memory of the nodes in this run.
-    pub memory: Vec<NodeMemory>,
-    /// Its inputs and assumptions.
-    pub basis: Basis,
-}
 
 /// The plan in one word.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -94,27 +67,6 @@ impl Verdict {
     }
 }
 
-impl Plan {
-    /// The plan in one word. What the files accept does not count.
-    #[must_use]
-    pub fn verdict(&self) -> Verdict {
-        let levels = self.findings.iter().filter(|finding| !finding.is_accepted).map(|finding| finding.level);
-        match levels.max() {
-            Some(Level::Problem) => Verdict::Problem,
-            Some(Level::Warning) => Verdict::Warning,
-            Some(Level::Note) | None if self.changes() => Verdict::Fine,
-            Some(Level::Note) | None => Verdict::Unchanged,
-        }
-    }
-
-    /// True if the deployment creates, updates or removes a service, or creates a network. Configs and secrets alone do not
-    /// count, nor does a service that the files no longer have but that keeps running.
-    #[must_use]
-    pub fn changes(&self) -> bool {
-        self.new_networks > 0 || !self.services.iter().all(ServicePlan::stays)
-    }
-}
-
 /// Finds out what a deployment will do, by trying it. `tick` is called after each run.
 ///
 /// # Errors
@@ -125,7 +77,6 @@ pub fn plan(question: &Question<'_>, tick: &(dyn Fn() + Sync)) -> Result<Plan, P
 
 /// The settings of a plan besides those of its [`Question`].
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct PlanOptions {
     /// True to give only advice that can be written, and the files with it.
     pub(crate) is_for_files: bool,
@@ -141,10 +92,8 @@ pub struct PlanOptions {
     /// Kinds of findings that are accepted, besides those in the files.
     pub accept: Vec<Acceptance>,
     /// True to write a scenario for each finding that a run shows.
-    #[doc(hidden)]
     pub writes_scenarios: bool,
     /// True to leave out the runs for what only the details show. Such a report may only be printed as text without details.
-    #[doc(hidden)]
     pub omits_details: bool,
 }
 
@@ -172,27 +121,15 @@ pub fn plan_with(
     options: &PlanOptions,
     tick: &(dyn Fn() + Sync),
 ) -> Result<Plan, PlanError> {
-    Ok(plan_report(question, options, tick)?.plan)
-}
-
-/// Like [`plan_with`], and says which known images the plan rests on.
-///
-/// # Errors
-/// As for [`plan`].
-pub fn plan_report(
-    question: &Question<'_>,
-    options: &PlanOptions,
-    tick: &(dyn Fn() + Sync),
-) -> Result<PlanReport, PlanError> {
     metered_plan(question, options, Meter::of_ticks(tick))
 }
 
-/// Like [`plan_report`], with a total of the runs.
+/// Like [`plan_with`], with a total of the runs.
 pub fn metered_plan(
     question: &Question<'_>,
     options: &PlanOptions,
     meter: Meter<'_>,
-) -> Result<PlanReport, PlanError> {
+) -> Result<Plan, PlanError> {
     let mut prepared = match question.prepare(options.images.as_ref(), &options.inputs, NodeSize::AsNeeded) {
         Err(PlanError::Stack(error)) if options.inputs.reports_refusals => {
             return Ok(without_runs::of_refusal(question, &options.inputs, &error));
@@ -249,7 +186,7 @@ fn report_of_runs(
     runs: &Runs<'_>,
     accepted: &Accepted,
     diagnoses: Vec<Diagnosis>,
-) -> PlanReport {
+) -> Plan {
     let prepared = runs.prepared;
     let services = runs.services();
     let is_new = services.iter().all(|service| service.action == Action::Create);
@@ -283,56 +220,48 @@ fn report_of_runs(
     let against_bad_release = advice::against_bad_release(&what_if, &evidence, &unweighted, &files);
 
     // The story is that of the run which shows the worst finding.
-    let seed = findings.iter().find_map(ReportedFinding::seed).filter(|_| has_details).unwrap_or(1);
+    let seed = findings.iter().find_map(Finding::seed).filter(|_| has_details).unwrap_or(1);
     let rerun =
         runs.all((seed > 1).then(|| Trial { keeps_story: true, ..runs.trial(seed) }).into_iter().collect());
     let story_run = rerun.first().unwrap_or(&runs.outcomes[0]);
     let ignored = |(service, key)| format!("services.{service}.{key}");
-    let plan = Plan {
-        stack: prepared.deploy.stack.clone(),
-        is_new,
-        new_networks: runs.outcomes[0].new_networks,
-        ignored_keys: prepared.stack.ignored_keys().into_iter().map(ignored).collect(),
-        findings: findings.iter().map(|reported| reported.finding.clone()).collect(),
-        what_if,
-        story: story_run.story.clone(),
-        begins: story_run.start,
-        memory: story_run.memory.clone(),
-        basis: basis_of(runs, &services),
-        services,
-    };
 
     let mut assumptions: Vec<Assumption> = prepared.assumptions.iter().cloned().collect();
-    assumptions.extend(known_image_behaviour(prepared, &plan.services));
-    assumptions.extend(assumed_checks(prepared, &plan.services));
-    assumptions.extend(unsimulated_routes(prepared, &plan.services));
-    assumptions.extend(late_failures(prepared, &plan.services));
-    assumptions.extend(slow_pulls(prepared, &plan.services, question, options));
+    assumptions.extend(known_image_behaviour(prepared, &services));
+    assumptions.extend(assumed_checks(prepared, &services));
+    assumptions.extend(unsimulated_routes(prepared, &services));
+    assumptions.extend(late_failures(prepared, &services));
+    assumptions.extend(slow_pulls(prepared, &services, question, options));
     assumptions.extend(on_single_node);
     let broken = present::judge(diagnoses, &findings, runs);
-    PlanReport {
+    let basis = basis_of(runs, &services);
+    Plan {
         findings,
         fixed,
         sites: Some(prepared.sites.list.clone()),
         story_seed: Some(seed),
         knows_nodes: prepared.knows_nodes(),
         refuses_edit: runs.outcomes[0].refusal.as_ref().is_some_and(|refusal| refusal.edit().is_some()),
-        endings: plan.services.iter().map(|service| (service.name.clone(), runs.ending(service))).collect(),
-        ends: plan.services.iter().map(|service| (service.name.clone(), runs.ends(service))).collect(),
+        endings: services.iter().map(|service| (service.name.clone(), runs.ending(service))).collect(),
+        ends: services.iter().map(|service| (service.name.clone(), runs.ends(service))).collect(),
         broken,
         intended: refused::intended(runs),
-        downtimes: plan
-            .services
-            .iter()
-            .map(|service| (service.name.clone(), runs.downtime(service)))
-            .collect(),
+        downtimes: services.iter().map(|service| (service.name.clone(), runs.downtime(service))).collect(),
         what_if_endings,
         against_bad_release,
         known_images: prepared.known_images.clone(),
         assumptions,
-        requested: Some(services_with_requests(runs, &plan.services)),
-        assumed_times: services_with_assumed_times(prepared, &plan.services),
-        ..PlanReport::of(plan)
+        requested: Some(services_with_requests(runs, &services)),
+        assumed_times: services_with_assumed_times(prepared, &services),
+        is_new,
+        new_networks: runs.outcomes[0].new_networks,
+        ignored_keys: prepared.stack.ignored_keys().into_iter().map(ignored).collect(),
+        what_if,
+        story: story_run.story.clone(),
+        begins: story_run.start,
+        memory: story_run.memory.clone(),
+        services,
+        ..Plan::empty(prepared.deploy.stack.clone(), basis)
     }
 }
 

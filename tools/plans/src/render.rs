@@ -8,32 +8,15 @@ mod plan;
 mod sarif;
 
 use reports::Text;
-use reports::document::{html, markdown, terminal};
+use reports::document::{markdown, terminal};
 use serde_json::Value;
 
 use self::audit::Medium;
 use self::plan::Detail;
 use crate::audit::Audit;
-use crate::plan::{Plan, PlanReport, PlanSet};
+use crate::plan::{Plan, PlanSet};
 
 impl Plan {
-    /// The plan as text. The details add the story of a run, and what happens if something else goes wrong.
-    ///
-    /// It takes all findings to be new. [`PlanReport::to_text`] knows which are.
-    #[must_use]
-    pub fn to_text(&self, with_details: bool) -> Text {
-        PlanReport::of(self.clone()).to_text(with_details)
-    }
-
-    /// The plan in Markdown: the answer first, the details folded. It begins with an HTML comment, by which a CI
-    /// job finds and replaces its previous one. It fits into a comment on GitHub, and says what it has left out for that.
-    #[must_use]
-    pub fn to_markdown(&self) -> String {
-        PlanReport::of(self.clone()).to_markdown()
-    }
-}
-
-impl PlanReport {
     /// The plan as text, with what is new first. The details add the pre-existing findings in full, the story of a run, and
     /// what happens if something else goes wrong.
     #[must_use]
@@ -41,7 +24,8 @@ impl PlanReport {
         terminal::text(&plan::document(&[self], Detail::of_terminal(with_details)).blocks)
     }
 
-    /// As [`Plan::to_markdown`], with what is new first, and with the assumptions.
+    /// The plan in Markdown: the answer first, the details folded. It begins with an HTML comment, by which a CI
+    /// job finds and replaces its previous one. It fits into a comment on GitHub, and says what it has left out for that.
     #[must_use]
     pub fn to_markdown(&self) -> String {
         markdown::comment(plan::comments(&[self]))
@@ -52,7 +36,7 @@ impl PlanSet {
     /// The plans as text. Stacks about which there is nothing to say share one line.
     #[must_use]
     pub fn to_text(&self, with_details: bool) -> Text {
-        let reports: Vec<&PlanReport> = self.reports.iter().collect();
+        let reports: Vec<&Plan> = self.reports.iter().collect();
         terminal::text(&plan::document(&reports, Detail::of_terminal(with_details)).blocks)
     }
 
@@ -89,6 +73,6 @@ impl Audit {
     /// The audit as one HTML page. `runs` has, for the first risks, the page of the scenario's run if there is one.
     #[must_use]
     pub fn to_html(&self, runs: &[Option<String>]) -> String {
-        html::page(&audit::document(self, Medium::Page { runs }))
+        audit::document(self, Medium::Page { runs }).page()
     }
 }

@@ -1,5 +1,5 @@
 //! The page of a sweep.
-use reports::formats::document::report::Part;
+use reports::document::Block;
 
 use crate::chart::{distribution, heat_map};
 use crate::summary::Summary;
@@ -11,7 +11,8 @@ pub fn report_page(summary: &Summary) -> String {
         ("The most important metric in each combination, over all its runs.", distribution(summary)),
         ("The result for each pair of values.", heat_map(summary)),
     ];
-    let chart =
-        |(meaning, svg): (&str, Option<String>)| Some(Part::Chart { meaning: meaning.to_owned(), svg: svg? });
+    let chart = |(meaning, svg): (&str, Option<String>)| {
+        Some(Block::Chart { meaning: meaning.to_owned(), svg: svg? })
+    };
     summary.report(charts.into_iter().filter_map(chart).collect()).page()
 }

@@ -18,7 +18,6 @@ const FIRST_PROGRAM: &str = "0.1.0";
 
 /// The results of consecutive seeds.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct Results {
     /// A row for each run: by seed, then by combination.
     pub rows: Vec<Row>,
@@ -27,7 +26,6 @@ pub struct Results {
     /// Both as the lines of `runs.jsonl`.
     pub text: String,
     /// What the runs of `rows` have not tested.
-    #[doc(hidden)]
     pub untested: UntestedRuns,
 }
 
@@ -105,7 +103,6 @@ fn parse(line: &str) -> Option<(Row, Stamp)> {
 
 /// What a file of results contains.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[non_exhaustive]
 pub struct CheckedResults {
     /// The complete seeds at its start that belong to the sweep and come from this version.
     pub usable: Results,

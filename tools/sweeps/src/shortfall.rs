@@ -10,7 +10,6 @@ use crate::format::printable;
 
 /// A service that runs fewer tasks than it should. Prints as `db runs 0 of 1 task: no suitable node (...)`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Shortfall {
     /// The name of the service.
     pub service: String,
@@ -30,7 +29,6 @@ pub fn shortfalls(scenario: &Scenario) -> Vec<Shortfall> {
 
 impl Shortfall {
     /// The shortfall as a JSON object.
-    #[doc(hidden)]
     #[must_use]
     pub fn to_json(&self) -> serde_json::Value {
         let Shortfall { service, running, desired, error } = self;

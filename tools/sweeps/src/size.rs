@@ -36,10 +36,8 @@ pub struct Availability {
 
 /// An availability, and what lowers it besides tasks that do not run.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Sizing {
     /// Each service with its availability, from 0 to 1.
-    #[doc(hidden)]
     pub by_service: Vec<(String, f64)>,
     /// The expected availability.
     pub availability: Availability,

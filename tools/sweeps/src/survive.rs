@@ -137,7 +137,7 @@ pub struct SurvivalOptions {
     pub seeds: Range<u64>,
     /// True to leave out the seeds that the budget does not afford.
     pub has_budget: bool,
-    /// See [`Survival::new`].
+    /// The number of random orders per seed, if there are more than five hosts or zones. Otherwise all orders are tried.
     pub orders: usize,
 }
 
@@ -153,16 +153,7 @@ struct Experiment {
 }
 
 impl Survival {
-    /// Looks for the smallest fatal losses with each of the seeds. `orders` is the number of random orders per seed, if
-    /// there are more than five hosts or zones. Otherwise all orders are tried.
-    #[must_use]
-    pub fn new(scenario: &Scenario, unit: Unit, seeds: Range<u64>, orders: usize) -> Self {
-        let options = SurvivalOptions { keep: Replicas::Count(1), unit, seeds, has_budget: false, orders };
-        Self::search(scenario, &options, Meter::SILENT)
-    }
-
-    /// Like [`Survival::new`], with all options. The meter counts orders.
-    #[doc(hidden)]
+    /// Looks for the smallest fatal losses with each of the seeds. The meter counts orders.
     #[must_use]
     pub fn search(scenario: &Scenario, options: &SurvivalOptions, meter: Meter<'_>) -> Self {
         let SurvivalOptions { keep, unit, .. } = *options;
@@ -208,7 +199,6 @@ impl Survival {
     }
 
     /// The sites whose needs were counted.
-    #[doc(hidden)]
     #[must_use]
     pub fn sites(&self) -> &SiteList {
         &self.sites
@@ -240,7 +230,6 @@ impl Survival {
 
     /// The scenarios in which the weakest service survives as many losses at once as the answer says, and not one more.
     /// `text` is that of the scenario.
-    #[doc(hidden)]
     #[must_use]
     pub fn witnesses(&self, text: &str, scenario: &Scenario) -> Witnesses {
         let Some(Service { name, least, at_once, .. }) = self.weakest() else {

@@ -42,11 +42,9 @@ pub struct Sweep {
     #[serde(default)]
     pub is_stack: bool,
     /// The further words with which a command reads the same stack: `--env-file prod.env`.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub stack_flags: Vec<String>,
     /// What the scenario rests on, if it is the generated year of a stack or a dump.
-    #[doc(hidden)]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub year_assumptions: Option<Vec<String>>,
     /// The text of the scenario.
@@ -125,7 +123,6 @@ impl Sweep {
     ///
     /// # Errors
     /// See [`Sweep::new`].
-    #[doc(hidden)]
     pub fn with_variants(
         text: &str,
         label: &str,
@@ -274,7 +271,6 @@ impl Sweep {
     }
 
     /// True if the value of a parameter may be secret.
-    #[doc(hidden)]
     #[must_use]
     pub fn varies_secret(&self) -> bool {
         let [typed, masked] = self.spellings_of_cells();
@@ -408,7 +404,6 @@ impl Sweep {
     }
 
     /// The name of the file to which the lines of its scenario refer.
-    #[doc(hidden)]
     #[must_use]
     pub fn scenario_label(&self) -> String {
         if self.is_generated() {

@@ -16,7 +16,7 @@ use base64::prelude::{BASE64_STANDARD, Engine};
 pub use levels::SANDBOX;
 pub use live::Sessions;
 use miniz_oxide::deflate::compress_to_vec;
-use reports::formats::document::report::Report;
+use reports::document::Document;
 pub use runs::{RunSource, first_run, first_run_in};
 
 /// The bundled page, with a place for its data.
@@ -50,7 +50,7 @@ pub fn report(run: &str) -> String {
 
 /// A page that opens on the report of a run, and has the player of that run. `run` is what [`reports::page_json`] returns.
 #[must_use]
-pub fn page_with_report(summary: &Report, run: &str) -> String {
+pub fn page_with_report(summary: &Document, run: &str) -> String {
     // The data of the run has no `<`, and so neither of these.
     let page = report(run).replacen(TITLE, &summary.title_element(), 1);
     page.replacen(PLAYER, &(summary.beside_player() + PLAYER), 1)

@@ -16,6 +16,7 @@ use crate::analysis::deadlocks::is_waiting_for_provider;
 use crate::analysis::fault_groups::FaultIndex;
 use crate::analysis::incidents::{Cost, Outcome, Reason, RequestLoss, RequestPart};
 use crate::analysis::leadership::last_quorum_loss;
+use crate::analysis::level::Level;
 use crate::analysis::repairs::RepairSubject;
 use crate::analysis::request_reasons::{ReasonShare, RequestReasonKind, merged};
 
@@ -35,7 +36,7 @@ const QUICK_FAILURE: SimDuration = SimDuration::from_secs(5);
 /// All the harm that has one root cause.
 pub(crate) struct Finding {
     pub(crate) root: RootCause,
-    pub(crate) severity: Severity,
+    pub(crate) severity: Level,
     /// True if it goes on at the end of the run.
     pub(crate) is_lasting: bool,
     /// From the first harm to the last.
@@ -97,19 +98,12 @@ pub(crate) enum WarningTopic {
     Other,
 }
 
-/// How much attention a finding needs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Severity {
-    Warning,
-    Problem,
-}
-
 impl Finding {
     pub(super) fn new(root: RootCause, period: Range<SimTime>) -> Self {
         Finding {
             root,
             period,
-            severity: Severity::Warning,
+            severity: Level::Warning,
             is_lasting: false,
             services: SortedSet::new(),
             sources: SortedSet::new(),
@@ -199,7 +193,7 @@ impl Finding {
         self.drop_harmless_stranding();
         Reason::fold_alike(&mut self.reasons);
         if self.is_problem(recording) {
-            self.severity = Severity::Problem;
+            self.severity = Level::Problem;
         }
     }
 

@@ -45,7 +45,7 @@ impl Finding {
     /// True if it still lasts, and the trial of a remedy has only rewritten what came before. That does not show whether the
     /// same change ends it now.
     pub(crate) fn is_only_prevented_by(&self, remedy: &Remedy) -> bool {
-        let mut edits = remedy.steps().iter().flat_map(|step| &step.edits);
+        let mut edits = remedy.steps.iter().flat_map(|step| &step.edits);
         self.is_lasting && edits.all(|edit| edit.kind != EditKind::Item)
     }
 
@@ -90,13 +90,13 @@ impl<'a> Fix<'a> {
 
 /// The change of a remedy that has a single one, of a service.
 fn service_fix(remedy: &Remedy) -> Option<&ServiceFix> {
-    let [FixStep { action: FixAction::Service { fix, .. }, .. }] = remedy.steps() else { return None };
+    let [FixStep { action: FixAction::Service { fix, .. }, .. }] = remedy.steps else { return None };
     Some(fix)
 }
 
 /// True if a remedy leaves the failures as they are, and lets the clients try again.
 fn only_retries(remedy: &Remedy) -> bool {
-    remedy.steps().iter().all(|step| {
+    remedy.steps.iter().all(|step| {
         matches!(
             step.action,
             FixAction::Clients {
@@ -119,7 +119,7 @@ fn rank(verdict: RepairVerdict) -> u8 {
 
 /// True if two remedies ask for the same.
 fn is_same(first: &Remedy, second: &Remedy) -> bool {
-    let manual = |remedy: &Remedy| match remedy.losses.repair?.verdict {
+    let manual = |remedy: &Remedy| match remedy.repair?.verdict {
         RepairVerdict::Untested { repair, .. } => Some(repair.message),
         RepairVerdict::Tested { .. } => None,
     };
@@ -135,7 +135,7 @@ impl<'a> RunAnswer<'a> {
         let mut steps: Vec<(&Remedy, RepairVerdict)> = Vec::new();
         for (service, subject) in finding.subjects.iter().filter(|_| !self.remedies.is_empty()) {
             for remedy in self.remedies.iter().filter(|remedy| remedy.service == *service) {
-                let Some(note) = remedy.losses.repair.filter(|note| note.subject == *subject) else {
+                let Some(note) = remedy.repair.filter(|note| note.subject == *subject) else {
                     continue;
                 };
                 if !steps.iter().any(|(known, _)| is_same(known, remedy)) {
@@ -228,7 +228,7 @@ impl<'a> RunAnswer<'a> {
             .iter()
             .filter(|remedy| !remedy.service.is_empty() && remedy.service != repair.service)
         {
-            let Some(note) = remedy.losses.repair else { continue };
+            let Some(note) = remedy.repair else { continue };
             let is_of_finding = finding
                 .subjects
                 .iter()

@@ -10,11 +10,12 @@ use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 
 use super::claims::Claim;
 use super::commands::{CommandRun, distinct_entries};
-use super::findings::{Finding, RootCause, Severity};
+use super::findings::{Finding, RootCause};
 use super::pieces::pieces;
 use crate::analysis::anomalies::{Anomaly, AnomalyKind};
 use crate::analysis::fault_groups::FaultIndex;
 use crate::analysis::incidents::{Hindrance, Incident, Reason};
+use crate::analysis::level::Level;
 use crate::analysis::repairs::RepairSubject;
 use crate::analysis::request_reasons::{ReasonShare, RequestReason, RequestReasonKind};
 
@@ -52,7 +53,7 @@ pub(super) fn findings(
     for finding in &mut findings {
         finding.finish(faults, recording);
         if explains_failure(finding) {
-            finding.severity = Severity::Problem;
+            finding.severity = Level::Problem;
         }
     }
     findings.sort_by_cached_key(|finding| {

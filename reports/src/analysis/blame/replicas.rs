@@ -30,7 +30,7 @@ pub(crate) struct Serving<'a> {
 
 impl<'a> Serving<'a> {
     pub(crate) fn of(recording: &'a Recording) -> Option<Self> {
-        Some(Serving { tasks: Tasks::of(recording, &*recording.setup) })
+        Some(Serving { tasks: Tasks::of(recording, &recording.setup) })
     }
 
     /// True if a task serves at the end of the run.

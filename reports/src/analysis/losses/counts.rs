@@ -15,10 +15,7 @@ use crate::analysis::blame::{
     step_latencies,
 };
 use crate::analysis::causes::ends_container;
-use crate::analysis::fix::FixStep;
 use crate::analysis::impact::Impact;
-use crate::analysis::profile::Withheld;
-use crate::analysis::repairs::RepairNote;
 
 /// Heartbeats move the end of an outage by up to this much between runs.
 const DOWNTIME_NOISE: SimDuration = SimDuration::from_secs(5);
@@ -52,12 +49,6 @@ pub struct LossCounts {
     others: Vec<LossCounts>,
     /// The periods in which the change only hides an obstacle, so that what it saves there does not count.
     hidden: Vec<Range<SimTime>>,
-    /// What the change repairs. It is kept here because [`Remedy`] cannot get further fields.
-    pub(crate) repair: Option<RepairNote>,
-    /// What the change consists of. It is kept here for the same reason.
-    pub(crate) steps: Vec<FixStep>,
-    /// If set, the remedy is no change, and only says why the service gets no further task.
-    pub(crate) withheld: Option<Withheld>,
 }
 
 /// What gets worse with a remedy.
@@ -241,35 +232,10 @@ impl LossCounts {
             struck: struck_services(run.recording),
             others: Vec::new(),
             hidden: Vec::new(),
-            repair: None,
-            steps: Vec::new(),
-            withheld: None,
         }
     }
 
-    /// What the change repairs, if it is the repair of a setback or an anomaly.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn repair_note(&self) -> Option<RepairNote> {
-        self.repair
-    }
-
-    /// Marks these losses as those with the repair of an obstacle.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn of_repair(self, note: RepairNote) -> Self {
-        LossCounts { repair: Some(note), ..self }
-    }
-
-    /// Marks these losses as those with a fix.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn with_steps(self, steps: Vec<FixStep>) -> Self {
-        LossCounts { steps, ..self }
-    }
-
     /// Marks the periods in which the change only hides an obstacle.
-    #[doc(hidden)]
     #[must_use]
     pub fn hiding(self, hidden: Vec<Range<SimTime>>) -> Self {
         LossCounts { hidden, ..self }
@@ -281,13 +247,10 @@ impl LossCounts {
             let Range { start, end } = requests.period();
             end.min(hidden.end).since(start.max(hidden.start)).times(2) > end.since(start)
         };
-        self.withheld.is_none()
-            && self.repair.is_none_or(|note| note.counts_requests)
-            && !self.hidden.iter().any(is_mostly_within)
+        !self.hidden.iter().any(is_mostly_within)
     }
 
     /// Adds another run of the same change. For each loss, advice promises no more than the worst of them saves.
-    #[doc(hidden)]
     #[must_use]
     pub fn or_else(mut self, other: LossCounts) -> Self {
         self.others.push(other);
@@ -321,7 +284,6 @@ impl LossCounts {
 
     /// What a search for advice minimizes: the requests that were not answered in time or, in a slow period of the `first`
     /// run, slowly.
-    #[doc(hidden)]
     #[must_use]
     pub fn harm(&self, first: &LossCounts) -> u64 {
         let mut harm = self.not_in_time.values().sum();

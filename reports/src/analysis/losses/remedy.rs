@@ -11,6 +11,7 @@ use crate::analysis::blame::{AffectedRequests, Blame, Measure, checked_delays};
 use crate::analysis::fix::FixStep;
 use crate::analysis::impact::Impact;
 use crate::analysis::profile::Withheld;
+use crate::analysis::repairs::RepairNote;
 
 /// How many requests a change can save from a fault by chance.
 const CHANCE_MAX: u64 = 1;
@@ -28,29 +29,40 @@ pub struct Remedy {
     pub changes: usize,
     /// What was lost with the changes.
     pub losses: LossCounts,
+    /// What its trial has changed. Empty for a repair that was not tried.
+    pub steps: Vec<FixStep>,
+    /// What it repairs, if it is the repair of a setback or an anomaly.
+    pub repair: Option<RepairNote>,
+    /// If set, it is no change, and only says why the service gets no further task.
+    pub withheld: Option<Withheld>,
 }
 
 impl Remedy {
-    /// Stands for the advice that a service does not get.
-    #[doc(hidden)]
+    /// A remedy that changes nothing and was not tried.
     #[must_use]
-    pub fn withheld(service: &str, why: Withheld) -> Self {
-        let mut losses = LossCounts::default();
-        losses.withheld = Some(why);
+    pub fn untried(service: &str) -> Self {
         Remedy {
             with: String::new(),
             with_service: String::new(),
             service: service.to_owned(),
             changes: 0,
-            losses,
+            losses: LossCounts::default(),
+            steps: Vec::new(),
+            repair: None,
+            withheld: None,
         }
     }
 
-    /// What its trial has changed. Empty for a repair that was not tried.
-    #[doc(hidden)]
+    /// Stands for the advice that a service does not get.
     #[must_use]
-    pub fn steps(&self) -> &[FixStep] {
-        &self.losses.steps
+    pub fn withheld(service: &str, why: Withheld) -> Self {
+        Remedy { withheld: Some(why), ..Remedy::untried(service) }
+    }
+
+    /// True if it may be advised against the loss of these requests.
+    pub(super) fn competes_for(&self, requests: &AffectedRequests) -> bool {
+        let has_counted = self.withheld.is_none() && self.repair.is_none_or(|note| note.counts_requests);
+        has_counted && self.losses.competes_for(requests)
     }
 }
 
@@ -94,7 +106,7 @@ impl<'a> WithheldAdvice<'a> {
     pub(crate) fn of(service: &str, remedies: &'a [Remedy]) -> Option<Self> {
         let mut of_service = remedies.iter().filter(|remedy| remedy.service == service);
         of_service.find_map(|remedy| {
-            Some(WithheldAdvice { service: &remedy.service, why: remedy.losses.withheld.as_ref()? })
+            Some(WithheldAdvice { service: &remedy.service, why: remedy.withheld.as_ref()? })
         })
     }
 }
@@ -127,7 +139,7 @@ impl Losses<'_> {
         let sent_with = |remedy: &Remedy| self.counts().rise_in_throughput(remedy, requests);
         let tried: Vec<(&Remedy, Saving)> = remedies
             .into_iter()
-            .filter(|remedy| remedy.losses.competes_for(requests))
+            .filter(|remedy| remedy.competes_for(requests))
             .filter(|remedy| !fault.is_some_and(|fault| self.counts().is_accidental(remedy, fault)))
             .filter(|remedy| remedy.losses.can_count(requests.measure))
             .filter(|remedy| !self.counts().gets_more_failures(remedy, requests))
@@ -197,7 +209,7 @@ impl Losses<'_> {
             reason.blame.entry.and_then(|entry| self.run.recording.fact(entry)).map(|entry| entry.time);
         let tried: Vec<(&Remedy, Saving)> = remedies
             .iter()
-            .filter(|remedy| remedy.losses.competes_for(&sent))
+            .filter(|remedy| remedy.competes_for(&sent))
             .filter(|remedy| !fault.is_some_and(|fault| counts.is_accidental(remedy, fault)))
             .filter(|remedy| {
                 remedy.losses.health_checked_sources == counts.health_checked_sources
@@ -330,8 +342,6 @@ pub fn is_advised(run: &Run<'_>, remedies: &[Remedy]) -> Vec<bool> {
     }
     remedies
         .iter()
-        .map(|remedy| {
-            remedy.losses.repair.is_some() || advised.iter().any(|other| std::ptr::eq(*other, remedy))
-        })
+        .map(|remedy| remedy.repair.is_some() || advised.iter().any(|other| std::ptr::eq(*other, remedy)))
         .collect()
 }

@@ -3,13 +3,14 @@ use serde_json::{Value, json};
 use sim_core::kernel::{SimDuration, SortedMap};
 use sim_core::model::FactId;
 
-use crate::analysis::answer::{Finding, Repairs, RootCause, Severity};
+use crate::analysis::answer::{Finding, Repairs, RootCause};
 use crate::analysis::blame::{Measure, Proof};
 use crate::analysis::incidents::Reason;
 use crate::analysis::losses::TestedAdvice;
 use crate::analysis::repairs::RepairVerdict;
 use crate::formats::anomalies::{anomaly_json, outcome_json};
-use crate::wording::answer::{AnswerWords, Emphasis, FixText};
+use crate::wording::answer::{AnswerWords, Emphasis};
+use crate::wording::display;
 use crate::wording::losses::drawbacks_text;
 use crate::wording::obstacles::filter_name;
 
@@ -27,7 +28,7 @@ pub(crate) fn finding_json(words: &AnswerWords<'_>, finding: &Finding) -> Value 
     let (text, cost) = (words.finding(finding, Emphasis::Share), &finding.cost);
     let (kind, detail) = cause(finding);
     json!({
-        "severity": if finding.severity == Severity::Problem { "problem" } else { "warning" },
+        "severity": finding.severity.name(),
         "lasting": finding.is_lasting,
         "cause": { "kind": kind, "name": detail },
         "services": Vec::from_iter(&finding.services),
@@ -76,7 +77,7 @@ fn trigger_json(words: &AnswerWords<'_>, entry: FactId) -> Value {
     })
 }
 
-fn fix_json(fix: &FixText) -> Value {
+fn fix_json(fix: &display::Fix) -> Value {
     let mut edits = Vec::new();
     for (text, place) in &fix.edits {
         let place = place.as_ref();

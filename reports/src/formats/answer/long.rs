@@ -5,7 +5,7 @@ use super::short::{ShortForm, spaced};
 use super::{Room, findings, further_findings};
 use crate::analysis::leadership::Leadership;
 use crate::analysis::sites::availability::{SiteImpact, SiteMeter};
-use crate::formats::document::report::Part;
+use crate::formats::document::Block;
 use crate::formats::scenario::setup_line;
 use crate::say;
 use crate::wording::answer::{AnswerWords, Emphasis};
@@ -13,37 +13,37 @@ use crate::wording::pace::simulated_sentence;
 use crate::wording::text::{Text, Tone, on_one_line, width};
 use crate::wording::time::as_argument;
 
-pub(super) fn parts(words: &AnswerWords<'_>, form: &ShortForm, room: Room) -> Vec<Part> {
+pub(super) fn parts(words: &AnswerWords<'_>, form: &ShortForm, room: Room) -> Vec<Block> {
     let (answer, locale) = (words.answer, words.locale);
     let meter = SiteMeter::new(words.recording, answer.run.view);
     let sites = by_availability(&meter);
-    let mut parts = vec![Part::Line(Tone::Heading, availability_lead(words))];
-    parts.extend(words.limits_of_year().into_iter().map(|(tone, sentence)| Part::Line(tone, sentence)));
-    parts.push(Part::Gap);
+    let mut parts = vec![Block::Line(Tone::Heading, availability_lead(words))];
+    parts.extend(words.limits_of_year().into_iter().map(|(tone, sentence)| Block::Line(tone, sentence)));
+    parts.push(Block::Gap);
     if let Some((worst, others)) = sites.split_first() {
         parts.extend(site(words, worst, room));
         for impact in others.iter().take(room.notes) {
-            parts.push(Part::plain(on_one_line(&words.site_headline(impact))));
+            parts.push(Block::line(on_one_line(&words.site_headline(impact))));
         }
         let count = others.len().saturating_sub(room.notes);
-        parts.extend((count > 0).then(|| Part::faint(say!(locale, "site-more", count))));
-        parts.extend((!others.is_empty()).then_some(Part::Gap));
+        parts.extend((count > 0).then(|| Block::faint_line(say!(locale, "site-more", count))));
+        parts.extend((!others.is_empty()).then_some(Block::Gap));
         let mut further = further_findings(words, room.findings.div_ceil(2));
         further.iter_mut().for_each(|entry| entry.text.why.truncate(room.reasons));
-        parts.extend(spaced(vec![Part::Findings(further)]));
+        parts.extend(spaced(vec![Block::Incidents(further)]));
     } else {
         parts.extend(spaced(findings(words, room, Emphasis::Share)));
     }
     let leadership = Leadership::of(words.recording);
     if !leadership.quorum_losses.is_empty() {
         let [quorum, _] = leadership.sentences(locale);
-        parts.push(Part::plain(quorum));
+        parts.push(Block::line(quorum));
     }
     parts.extend(worst_incident(words, form));
     if !answer.input.assumptions.is_empty() {
         parts.extend([
-            Part::Gap,
-            Part::plain(on_one_line(&say!(
+            Block::Gap,
+            Block::line(on_one_line(&say!(
                 locale,
                 "answer-assumed",
                 setup = setup_line(answer.run, locale),
@@ -51,9 +51,9 @@ pub(super) fn parts(words: &AnswerWords<'_>, form: &ShortForm, room: Room) -> Ve
             ))),
         ]);
     }
-    parts.extend(simulated_sentence(answer.run, locale).map(Part::faint));
-    parts.push(Part::faint(say!(locale, "long-one-sample")));
-    parts.push(Part::faint(say!(locale, "answer-details-long")));
+    parts.extend(simulated_sentence(answer.run, locale).map(Block::faint_line));
+    parts.push(Block::faint_line(say!(locale, "long-one-sample")));
+    parts.push(Block::faint_line(say!(locale, "answer-details-long")));
     parts
 }
 
@@ -95,7 +95,7 @@ pub(crate) fn availability_lead(words: &AnswerWords<'_>) -> String {
 }
 
 /// What has cost a site how much, and the fix for the greatest cost.
-fn site(words: &AnswerWords<'_>, impact: &SiteImpact<'_>, room: Room) -> Vec<Part> {
+fn site(words: &AnswerWords<'_>, impact: &SiteImpact<'_>, room: Room) -> Vec<Block> {
     let costs = &impact.costs[..impact.costs.len().min(room.reasons + 1)];
     let times: Vec<String> =
         costs.iter().map(|cost| words.locale.rounded_span(impact.as_time(cost.lost))).collect();
@@ -112,24 +112,24 @@ fn site(words: &AnswerWords<'_>, impact: &SiteImpact<'_>, room: Room) -> Vec<Par
     }
     let mut notes = Vec::from_iter(words.site_fix(impact));
     notes.extend(words.site_damage(impact).into_iter().map(|sentence| (Tone::Bad, sentence)));
-    let mut parts = vec![Part::Prose(text), Part::Gap];
+    let mut parts = vec![Block::Prose(text), Block::Gap];
     if !notes.is_empty() {
-        let lines = notes.into_iter().map(|(tone, sentence)| Part::Line(tone, on_one_line(&sentence)));
-        parts.extend([Part::Nested(lines.collect()), Part::Gap]);
+        let lines = notes.into_iter().map(|(tone, sentence)| Block::Line(tone, on_one_line(&sentence)));
+        parts.extend([Block::Nested(lines.collect()), Block::Gap]);
     }
     parts
 }
 
 /// The worst incident in a sentence, and the command that tells its story.
-fn worst_incident(words: &AnswerWords<'_>, form: &ShortForm) -> Vec<Part> {
+fn worst_incident(words: &AnswerWords<'_>, form: &ShortForm) -> Vec<Block> {
     let Some(index) = words.answer.ranked_incidents().first().copied() else { return Vec::new() };
     let (incidents, locale) = (&words.answer.incidents, words.locale);
     let sentence = words.incident(index).headline;
     let mut parts =
-        vec![Part::plain(say!(locale, "answer-worst-incident", count = incidents.len(), sentence))];
+        vec![Block::line(say!(locale, "answer-worst-incident", count = incidents.len(), sentence))];
     if let Some(command) = &form.why_command {
         let at = as_argument(incidents[index].period.start);
-        parts.push(Part::Nested(vec![Part::Command(format!("{command} incident --at {at}"))]));
+        parts.push(Block::Nested(vec![Block::Command(format!("{command} incident --at {at}"))]));
     }
     parts
 }

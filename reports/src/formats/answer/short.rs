@@ -2,14 +2,14 @@
 use sim_core::kernel::SortIndirect;
 
 use super::{Room, finding_entry, findings, long};
-use crate::analysis::answer::ClaimSubject;
-use crate::analysis::answer::{Claim, CommandRun, Lead, RootCause, RunAnswer, Severity};
+use crate::analysis::answer::{Claim, ClaimSubject, CommandRun, Lead, RootCause, RunAnswer};
+use crate::analysis::level::Level;
 use crate::analysis::run::is_long_run;
 use crate::analysis::sites::availability::SiteMeter;
 use crate::analysis::untested::{Untested, UntestedKind};
-use crate::analysis::verdict_notes::VerdictNotes;
 use crate::formats::controllers::{CONTROLLER_LINES_MAX, controllers_text};
-use crate::formats::document::report::{Part, Section, Topic, sections_text};
+use crate::formats::document::terminal::sections_text;
+use crate::formats::document::{Block, Section, Topic};
 use crate::formats::placement::placement_text;
 use crate::formats::shell::transcript;
 use crate::formats::untested::untested_parts;
@@ -112,7 +112,7 @@ fn reading(command: &CommandRun, answer: &RunAnswer<'_>, locale: Locale, text: &
 }
 
 /// The failed expectations and the violated invariants.
-fn failures(words: &AnswerWords<'_>, room: Room) -> Vec<Part> {
+fn failures(words: &AnswerWords<'_>, room: Room) -> Vec<Block> {
     let (run, locale) = (words.answer.run, words.locale);
     let failed: Vec<_> =
         run.expectations.iter().filter(|result| result.verdict == ExpectationStatus::Failed).collect();
@@ -121,31 +121,31 @@ fn failures(words: &AnswerWords<'_>, room: Room) -> Vec<Part> {
     if shown > 0 {
         parts.push(checks(failed[..shown].iter().copied(), locale));
         let count = failed.len() - shown;
-        parts.extend((count > 0).then(|| Part::faint(say!(locale, "answer-more-failures", count))));
-        parts.push(Part::Gap);
+        parts.extend((count > 0).then(|| Block::faint_line(say!(locale, "answer-more-failures", count))));
+        parts.push(Block::Gap);
     }
     if !run.violations.is_empty() {
         parts.extend([
-            Part::Line(Tone::Heading, say!(locale, "report-invariants")),
-            Part::Nested(violations(run)),
-            Part::Gap,
+            Block::Line(Tone::Heading, say!(locale, "report-invariants")),
+            Block::Nested(violations(run)),
+            Block::Gap,
         ]);
     }
     parts
 }
 
 /// The answer of a run that has a story. After a failed expectation, the first finding needs no sentence above it.
-fn short_run(words: &AnswerWords<'_>, form: &ShortForm, room: Room, has_failures: bool) -> Vec<Part> {
+fn short_run(words: &AnswerWords<'_>, form: &ShortForm, room: Room, has_failures: bool) -> Vec<Block> {
     let (answer, locale) = (words.answer, words.locale);
     let mut parts = Vec::new();
     let has_lead = !has_failures || answer.findings.is_empty();
     if has_lead {
-        parts.extend([lead(words, &words.lead()), Part::Gap]);
+        parts.extend([lead(words, &words.lead()), Block::Gap]);
     }
     let emphasis = if has_lead { Emphasis::Count } else { Emphasis::Share };
     parts.extend(spaced(findings(words, room, emphasis)));
     if let Some(events) = events(words, room.events) {
-        parts.extend([Part::Prose(events), Part::Gap]);
+        parts.extend([Block::Prose(events), Block::Gap]);
     }
     let notes = words
         .work()
@@ -154,32 +154,32 @@ fn short_run(words: &AnswerWords<'_>, form: &ShortForm, room: Room, has_failures
         .chain(uneven_connections(answer.run, locale).filter(|_| !answer.has_idle_replicas()))
         .chain(words.stack_warning())
         .chain(words.requests());
-    parts.extend(notes.map(Part::plain));
-    parts.push(Part::faint(say!(locale, "answer-details")));
+    parts.extend(notes.map(Block::line));
+    parts.push(Block::faint_line(say!(locale, "answer-details")));
     if let Some((command, subject)) = form.why_command.as_ref().zip(subject_of_lead(answer)) {
         let mut line = Text::new();
         line.command(&(say!(locale, "answer-ask-why", subject) + " "), &format!("{command} {subject}"));
-        parts.push(Part::Prose(line));
+        parts.push(Block::Prose(line));
     }
     parts
 }
 
 /// The first line: the name of the scenario and a sentence.
-fn lead(words: &AnswerWords<'_>, sentence: &str) -> Part {
+fn lead(words: &AnswerWords<'_>, sentence: &str) -> Block {
     let mut text = Text::new();
     text.push(Tone::Heading, on_one_line(&words.answer.run.scenario.name));
     text.line(Tone::Plain, format!(": {sentence}"));
-    Part::Prose(text)
+    Block::Prose(text)
 }
 
 /// Gives each block an empty line below it.
-pub(super) fn spaced(parts: Vec<Part>) -> Vec<Part> {
+pub(super) fn spaced(parts: Vec<Block>) -> Vec<Block> {
     let mut spaced = Vec::new();
     for part in parts {
-        if let Part::Findings(entries) = part {
-            spaced.extend(entries.into_iter().flat_map(|entry| [Part::Findings(vec![entry]), Part::Gap]));
+        if let Block::Incidents(entries) = part {
+            spaced.extend(entries.into_iter().flat_map(|entry| [Block::Incidents(vec![entry]), Block::Gap]));
         } else {
-            spaced.extend([part, Part::Gap]);
+            spaced.extend([part, Block::Gap]);
         }
     }
     spaced
@@ -243,7 +243,7 @@ fn untested(words: &AnswerWords<'_>, room: Room) -> Option<Section> {
     let mut parts = untested_parts(&others, room.notes, locale);
     if !commands.is_empty() {
         let lines = locale.enumerate(commands.iter().map(|entry| entry.line.to_string()));
-        parts.push(Part::plain(say!(
+        parts.push(Block::line(say!(
             locale,
             "answer-unchecked-failures",
             lines = lines.text,
@@ -257,9 +257,8 @@ fn untested(words: &AnswerWords<'_>, room: Room) -> Option<Section> {
 fn ending(words: &AnswerWords<'_>, form: &ShortForm, room: Room) -> Vec<Section> {
     let (run, locale) = (words.answer.run, words.locale);
     let mut sections = Vec::from_iter(untested(words, room));
-    sections.push(Section::new(Topic::Caveats, vec![Part::Gap, Part::Prose(form.caveat.clone())]));
-    let problems =
-        words.answer.findings.iter().filter(|finding| finding.severity == Severity::Problem).count();
+    sections.push(Section::new(Topic::Caveats, vec![Block::Gap, Block::Prose(form.caveat.clone())]));
+    let problems = words.answer.findings.iter().filter(|finding| finding.severity == Level::Problem).count();
     let warnings = words.answer.findings.len() - problems + words.warnings().len();
     let mut counts = Vec::new();
     counts.extend((problems > 0).then(|| say!(locale, "answer-problems", count = problems)));
@@ -293,13 +292,13 @@ pub fn failure_causes(answer: &RunAnswer<'_>, claim: &Claim, told: &mut Vec<usiz
             .costs
             .first()
             .map(|cost| say!(locale, "answer-greatest-cost", cost = words.brief_site_cost(cost)));
-        parts.extend(cost.map(Part::plain));
+        parts.extend(cost.map(Block::line));
     } else if related.peek().is_none() {
         let recovery =
             answer.run.recording.recoveries().into_iter().find(|recovery| claim.falls_in(recovery));
         parts.push(match recovery {
-            Some(recovery) => Part::plain(words.recovery_story(&recovery)),
-            None => Part::faint(say!(locale, "answer-no-harm")),
+            Some(recovery) => Block::line(words.recovery_story(&recovery)),
+            None => Block::faint_line(say!(locale, "answer-no-harm")),
         });
     }
     for (index, finding) in related.take(CAUSES_MAX) {
@@ -308,13 +307,13 @@ pub fn failure_causes(answer: &RunAnswer<'_>, claim: &Claim, told: &mut Vec<usiz
             let mut entry = finding_entry(&words, finding, Emphasis::Share);
             entry.text.why.truncate(ROOMS[0].reasons);
             entry.text.fixes.clear();
-            parts.push(Part::Findings(vec![entry]));
+            parts.push(Block::Incidents(vec![entry]));
         }
     }
     sections_text(
         &[Section::continued(
             Topic::Incidents,
-            vec![Part::Nested(vec![Part::Nested(vec![Part::Nested(parts)])])],
+            vec![Block::Nested(vec![Block::Nested(vec![Block::Nested(parts)])])],
         )],
         locale,
     )

@@ -1,5 +1,5 @@
 //! Documents as comments on a pull request or an issue.
-use super::{Block, Change, Document, Entry, Language, Span};
+use super::{Block, Change, Document, Entry, Language, Span, terminal};
 use crate::wording::text::shortened;
 
 /// The most bytes of a comment. GitHub refuses more than 65 536 characters, and a job may add some.
@@ -8,7 +8,7 @@ const COMMENT_MAX: usize = 64_000;
 /// The first of ever shorter versions that fits into a comment, or else the last one.
 pub fn comment(versions: impl Iterator<Item = Document>) -> String {
     let mut text = String::new();
-    for Document { name, blocks } in versions {
+    for Document { name, blocks, .. } in versions {
         // Two dashes could end the HTML comment.
         let marker = shortened(&name).replace("--", "__");
         text = format!("<!-- swarm-sim {marker} -->\n{}", write(&blocks));
@@ -27,7 +27,9 @@ fn write(blocks: &[Block]) -> String {
             format!("{}\n\n", escape(format!("{} {text}", label.trim()).trim()))
         }
         Block::Nested(blocks) => write(blocks),
-        Block::Gap | Block::File { .. } | Block::Frame { .. } => String::new(),
+        Block::Gap | Block::File { .. } | Block::Frame { .. } | Block::Figures(_) | Block::Chart { .. } => {
+            String::new()
+        }
         Block::Footnote(sentences) => format!("<sub>{}</sub>\n", escape_and_join(sentences, " ")),
         Block::List(items) => list(items.iter().map(|item| line(item))),
         Block::Table { header, rows, more } if header.is_empty() => {
@@ -49,6 +51,23 @@ fn write(blocks: &[Block]) -> String {
         }
         Block::Ranking { header, entries } => ranking(header, entries),
         Block::Fold(title, blocks) => fold(title, blocks),
+        Block::Fix(label, fix) => format!("{}\n\n", escape(&format!("{label}: {}", fix.sentence))),
+        // Runs and sweeps are laid out in columns.
+        Block::Section(_)
+        | Block::Line(..)
+        | Block::Definition(..)
+        | Block::Prose(_)
+        | Block::Command(_)
+        | Block::Grid(_)
+        | Block::Statement { .. }
+        | Block::Verdict(_)
+        | Block::Hashes(_)
+        | Block::Checks(_)
+        | Block::Incidents(_)
+        | Block::IncidentTable(_)
+        | Block::Warning(_)
+        | Block::Recoveries(_)
+        | Block::TerminalOnly(_) => fenced("text", &terminal::text(std::slice::from_ref(block)).to_string()),
     };
     blocks.iter().enumerate().map(write_block).collect()
 }
@@ -92,9 +111,9 @@ fn change(row: &Change) -> String {
 }
 
 fn labelled(entry: &Entry) -> String {
-    let place = entry.place.as_ref().map(|place| format!(" ({})", code(place))).unwrap_or_default();
-    let sentences = [std::slice::from_ref(&entry.text), &entry.reasons].concat();
-    format!("**{}**{place}: {}", entry.label, escape_and_join(&sentences, " "))
+    let place = entry.finding.place.as_ref().map(|place| format!(" ({})", code(place))).unwrap_or_default();
+    let sentences = [std::slice::from_ref(&entry.finding.headline), &entry.finding.why].concat();
+    format!("**{}**{place}: {}", entry.finding.label, escape_and_join(&sentences, " "))
 }
 
 /// A table with the paragraphs of the entries. Their folds follow it.
@@ -102,15 +121,17 @@ fn ranking(header: &[&str], entries: &[Entry]) -> String {
     let mut rows = Vec::new();
     let mut folds = String::new();
     for (number, entry) in (1..).zip(entries) {
-        let mut cells = vec![entry.text_with_place()];
+        let mut cells = vec![entry.finding.headline_with_place()];
         for block in &entry.body {
             if let Block::Paragraph(_, text) = block {
                 cells.push(text.clone());
+            } else if let Block::Fix(label, fix) = block {
+                cells.push(format!("{label}: {}", fix.sentence));
             } else if let Block::Fold(title, blocks) = block {
                 folds.push_str(&fold(&format!("{number}: {title}"), blocks));
             }
         }
-        rows.push(format!("{number} | **{}** | {}", entry.label, escape_and_join(&cells, " | ")));
+        rows.push(format!("{number} | **{}** | {}", entry.finding.label, escape_and_join(&cells, " | ")));
     }
     table(header, rows.into_iter()) + &folds
 }

@@ -1,5 +1,8 @@
 //! Documents as wrapped text with tones.
-use super::{Block, Change, Entry, Language, Level, WIDTH, words};
+mod results;
+
+use super::{Block, Change, Entry, Language, Section, WIDTH, words};
+use crate::wording::locale::Locale;
 use crate::wording::table::Table;
 use crate::wording::text::{Text, Tone, on_one_line, wrap};
 
@@ -19,14 +22,26 @@ pub fn text(blocks: &[Block]) -> Text {
 /// Blocks as lines of at most `width` characters, apart from tables and code.
 #[must_use]
 pub fn text_of_width(blocks: &[Block], width: usize) -> Text {
-    let mut writer = Writer { text: Text::new(), width };
+    let mut writer = Writer { text: Text::new(), width, locale: Locale::ENGLISH };
     writer.write(blocks, 0);
+    writer.text
+}
+
+/// Sections in their order, in the language `locale`. [`ReportStyle::fit`](crate::wording::text::ReportStyle::fit) wraps
+/// their lines.
+#[must_use]
+pub fn sections_text(sections: &[Section], locale: Locale) -> Text {
+    let mut writer = Writer { text: Text::new(), width: WIDTH, locale };
+    for section in sections {
+        writer.section(section);
+    }
     writer.text
 }
 
 struct Writer {
     text: Text,
     width: usize,
+    locale: Locale,
 }
 
 impl Writer {
@@ -36,8 +51,17 @@ impl Writer {
         }
     }
 
+    fn section(&mut self, section: &Section) {
+        if let Some(title) = &section.title {
+            self.text.section(title);
+        }
+        self.write(&section.blocks, 0);
+    }
+
     fn block(&mut self, block: &Block, indent: usize) {
+        let spaces = &" ".repeat(indent);
         match block {
+            Block::Section(section) => self.section(section),
             Block::Heading(heading) => line(0, Tone::Heading, heading, &mut self.text),
             Block::Paragraph(tone, sentences) => self.paragraph(indent, *tone, sentences),
             Block::Labelled { tone, label, text } => {
@@ -80,7 +104,41 @@ impl Writer {
             Block::File { title, name, .. } => {
                 self.paragraph(indent, Tone::Faint, &format!("{title}: {name}"))
             }
-            Block::Frame { .. } => {}
+            Block::Fix(label, fix) => {
+                let tone = if fix.is_tried { Tone::Good } else { Tone::Plain };
+                self.paragraph(indent, tone, &format!("{label}: {}", fix.sentence));
+            }
+
+            Block::Line(tone, line) => self.text.line(*tone, format!("{spaces}{line}")),
+            Block::Definition(term, text) => self.text.line(Tone::Plain, format!("{spaces}{term} {text}")),
+            Block::Command(command) => self.text.command(spaces, command),
+            Block::Prose(text) | Block::TerminalOnly(text) => self.text.append(text.clone()),
+            Block::Grid(table) => self.text.append(table.to_text()),
+            Block::Statement { claim, details } => {
+                self.sentence(spaces, claim);
+                for detail in details {
+                    self.sentence(&format!("{spaces}  "), detail);
+                }
+            }
+            Block::Verdict(verdict) => self.verdict(verdict),
+            Block::Hashes(hashes) => {
+                self.text.keep_line();
+                self.text.line(Tone::Faint, hashes);
+            }
+            Block::Checks(checks) => checks.iter().for_each(|check| self.check(check, spaces)),
+            Block::Incidents(incidents) => {
+                for incident in incidents {
+                    incident.finding.write(spaces, self.locale, &mut self.text);
+                }
+            }
+            Block::IncidentTable(incidents) => self.incident_table(incidents, spaces),
+            Block::Warning(warning) => warning.write(spaces, self.locale, &mut self.text),
+            Block::Recoveries(recoveries) => {
+                for recovery in recoveries {
+                    self.text.line(Tone::Plain, format!("{spaces}{}", on_one_line(&recovery.sentence())));
+                }
+            }
+            Block::Frame { .. } | Block::Figures(_) | Block::Chart { .. } => {}
         }
     }
 
@@ -100,31 +158,26 @@ impl Writer {
     }
 
     fn entry(&mut self, entry: &Entry) {
-        let label = entry.label.to_uppercase();
-        let place = entry.place.as_ref().map(|place| format!("[{place}]")).unwrap_or_default();
+        let label = entry.finding.label.to_uppercase();
+        let place = entry.finding.place.as_ref().map(|place| format!("[{place}]")).unwrap_or_default();
         // The label is the first word, so that it counts towards the width with both of its spaces.
-        let mut lines = self.wrap(&format!("{label}_ {} {place}", entry.text), 2);
+        let mut lines = self.wrap(&format!("{label}_ {} {place}", entry.finding.headline), 2);
         lines[0].replace_range(..=label.len(), " ");
         self.hanging(entry, &label, &lines, 2);
     }
 
     fn numbered_entry(&mut self, number: usize, entry: &Entry) {
-        let margin = format!("{number:>2} {:<width$}", entry.label, width = MARGIN - 3);
-        self.hanging(entry, &margin, &self.wrap(&entry.text_with_place(), MARGIN), MARGIN);
+        let margin = format!("{number:>2} {:<width$}", entry.finding.label, width = MARGIN - 3);
+        self.hanging(entry, &margin, &self.wrap(&entry.finding.headline_with_place(), MARGIN), MARGIN);
     }
 
     /// An entry whose first line follows its margin. All the rest is indented.
     fn hanging(&mut self, entry: &Entry, margin: &str, lines: &[String], indent: usize) {
-        let tone = match entry.level {
-            Level::Problem => Tone::Bad,
-            Level::Warning => Tone::Fault,
-            Level::Note => Tone::Faint,
-        };
-        self.text.push(tone, margin);
+        self.text.push(entry.finding.tone(), margin);
         for (index, wrapped_line) in lines.iter().enumerate() {
             line(if index == 0 { 0 } else { indent }, Tone::Plain, wrapped_line, &mut self.text);
         }
-        self.paragraph(indent, Tone::Plain, &entry.reasons.join(" "));
+        self.paragraph(indent, Tone::Plain, &entry.finding.why.join(" "));
         self.write(&entry.body, indent);
     }
 }

@@ -6,7 +6,7 @@ use crate::analysis::answer::RunAnswer;
 use crate::analysis::sites::SiteList;
 use crate::analysis::sites::availability::{SiteCost, SiteImpact, SiteMeter, SiteObstacle};
 use crate::analysis::sites::fixes::SiteFix;
-use crate::formats::document::report::{Figure, Part, Section, Topic};
+use crate::formats::document::{Block, Figure, Section, Topic};
 use crate::formats::sites::site_json;
 use crate::say;
 use crate::wording::answer::{AnswerWords, cost_label};
@@ -29,20 +29,20 @@ pub(super) fn figures_and_section(
     let sites = impacts.iter().map(|impact| impact.site.clone()).collect();
     let limit = style.limit(SITES_MAX);
     let sentences = site_sentences(&SiteList { sites, left_out: list.left_out.clone() }, "", limit, locale);
-    let mut parts: Vec<Part> = sentences.into_iter().map(Part::plain).collect();
+    let mut parts: Vec<Block> = sentences.into_iter().map(Block::line).collect();
     for (index, impact) in impacts.iter().enumerate() {
-        parts.extend((index <= limit).then_some(Part::Gap));
+        parts.extend((index <= limit).then_some(Block::Gap));
         let details = if index >= limit {
             Vec::new()
         } else {
             let alike = impacts[..index].iter().find(|other| have_same_greatest_cost(impact, other, words));
             explanation(words, impact, alike.map(|other| other.site.name.as_str()), style)
         };
-        parts.push(Part::Statement { claim: (Tone::Heading, words.site_headline(impact)), details });
+        parts.push(Block::Statement { claim: (Tone::Heading, words.site_headline(impact)), details });
     }
     let limits = words.limits_of_year();
-    parts.extend((!limits.is_empty()).then_some(Part::Gap));
-    parts.extend(limits.into_iter().map(|(tone, sentence)| Part::Line(tone, sentence)));
+    parts.extend((!limits.is_empty()).then_some(Block::Gap));
+    parts.extend(limits.into_iter().map(|(tone, sentence)| Block::Line(tone, sentence)));
     let figures = impacts.iter().find_map(|impact| figures(words, impact)).unwrap_or_default();
     (figures, Some(Section::titled(Topic::Services, say!(locale, "site-section"), parts)))
 }

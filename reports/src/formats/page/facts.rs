@@ -3,7 +3,6 @@ use rustc_hash::FxHashMap;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 use sim_core::kernel::SimDuration;
-use sim_core::metrics::ObjectIndex;
 use sim_core::model::{Fact, FactRecord, ObjectId, Subject};
 
 use super::json::Table;
@@ -39,7 +38,7 @@ pub(super) struct FactTable {
 }
 
 /// The symbol of a fact on the page.
-fn symbol(record: &FactRecord, objects: &ObjectIndex) -> &'static str {
+fn symbol(record: &FactRecord) -> &'static str {
     if let Fact::Command { .. } = record.fact {
         return "command";
     }
@@ -50,7 +49,6 @@ fn symbol(record: &FactRecord, objects: &ObjectIndex) -> &'static str {
 impl FactTable {
     pub(super) fn of(run: &Run<'_>, indices: &Indices, locale: Locale) -> Self {
         let recording = run.recording;
-        let objects = &run.recording.census;
         let narrator = Narrator::new(recording, locale);
         let story = events(&narrator);
         let mut line_of = vec![NO_LINE; recording.facts.len()];
@@ -119,7 +117,7 @@ impl Traits {
         Traits {
             actor: actor(&record.fact),
             delay_reason: distant_cause.map_or("", |cause| spent(cause, record)),
-            symbol: symbol(record, &recording.census),
+            symbol: symbol(record),
             is_step: kind_of(record, &recording.census).weight() == Weight::Step,
         }
     }
@@ -218,7 +216,7 @@ fn subject(subject: Subject, run: &Run<'_>, indices: &Indices) -> SubjectCode {
 fn line<'a>(event: &'a Event, run: &Run<'_>) -> (u64, u64, &'static str, &'a str) {
     let first = event.facts.first().and_then(|fact| run.recording.fact(*fact));
     let is_loss = |first| kind_of(first, &run.recording.census) == FactKind::RequestsFailed;
-    let symbol = match first.map_or("", |first| symbol(first, &run.recording.census)) {
+    let symbol = match first.map_or("", |first| symbol(first)) {
         "" if first.is_some_and(is_loss) => "loss",
         "" if event.is_headline => "turn",
         symbol => symbol,

@@ -7,23 +7,14 @@ use crate::analysis::places::Place;
 use crate::analysis::profile::Statement;
 use crate::analysis::repairs::{RepairEffect, RepairVerdict};
 use crate::say;
+use crate::wording::display;
 use crate::wording::fixes::{edit_lines, fix_sentence};
 use crate::wording::losses::drawbacks_text;
 use crate::wording::request_reasons::manual_repair;
 use crate::wording::text::on_one_line;
 
-/// One fix in words.
-#[derive(Clone, Debug)]
-pub(crate) struct FixText {
-    /// What to do, and whether it was tried.
-    pub(crate) sentence: String,
-    pub(crate) is_tried: bool,
-    /// What to write, and where.
-    pub(crate) edits: Vec<(String, Option<Place>)>,
-}
-
 impl AnswerWords<'_> {
-    pub(super) fn fixes(&self, finding: &Finding) -> Vec<FixText> {
+    pub(super) fn fixes(&self, finding: &Finding) -> Vec<display::Fix> {
         let locale = self.locale;
         let mut texts = Vec::new();
         for fix in self.answer.fixes(finding) {
@@ -76,38 +67,38 @@ impl AnswerWords<'_> {
         texts
     }
 
-    fn tried(&self, remedy: &Remedy, result: &str, finding: &Finding) -> FixText {
+    fn tried(&self, remedy: &Remedy, result: &str, finding: &Finding) -> display::Fix {
         let key =
             if finding.is_only_prevented_by(remedy) { "answer-tried-from-start" } else { "answer-tried" };
-        let fix = fix_sentence(remedy.steps(), self.locale);
-        FixText {
+        let fix = fix_sentence(remedy.steps, self.locale);
+        display::Fix {
             sentence: on_one_line(&say!(self.locale, key, fix, result)),
             is_tried: true,
-            edits: edit_lines(remedy.steps(), self.locale),
+            edits: edit_lines(remedy.steps, self.locale),
         }
     }
 
     /// Adds the services that need the same change, with their edits.
-    fn with_alike(&self, mut text: FixText, alike: &[&Remedy]) -> FixText {
+    fn with_alike(&self, mut text: display::Fix, alike: &[&Remedy]) -> display::Fix {
         if !alike.is_empty() {
             let (services, _) = self.list(alike.iter().map(|remedy| remedy.service.clone()));
             text.sentence =
                 on_one_line(&say!(self.locale, "answer-fix-alike", sentence = text.sentence, services));
-            text.edits.extend(alike.iter().flat_map(|remedy| edit_lines(remedy.steps(), self.locale)));
+            text.edits.extend(alike.iter().flat_map(|remedy| edit_lines(remedy.steps, self.locale)));
         }
         text
     }
 
-    fn withheld(&self, advice: WithheldAdvice<'_>) -> FixText {
+    fn withheld(&self, advice: WithheldAdvice<'_>) -> display::Fix {
         let mut sentence = say!(self.locale, "profile-no-fix", reason = advice.clause(self.locale));
         if Statement::about(advice.service, self.answer.run.view.setup()).is_some() {
             sentence.extend(advice.why.correction(self.locale).map(|how| format!(" {how}")));
         }
-        FixText { sentence: on_one_line(&sentence), is_tried: false, edits: Vec::new() }
+        display::Fix { sentence: on_one_line(&sentence), is_tried: false, edits: Vec::new() }
     }
 
-    pub(super) fn untried(&self, fix: &str) -> FixText {
-        FixText {
+    pub(super) fn untried(&self, fix: &str) -> display::Fix {
+        display::Fix {
             sentence: on_one_line(&say!(self.locale, "answer-not-tried", fix)),
             is_tried: false,
             edits: Vec::new(),

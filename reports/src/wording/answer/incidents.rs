@@ -1,9 +1,10 @@
 //! An incident in words, for the lists that go by trigger: those of JSON, of long runs and of the page.
-use super::{AnswerWords, Emphasis, FindingText};
+use super::{AnswerWords, Emphasis};
 use crate::analysis::answer::Finding;
 use crate::analysis::blame::{Attribution, Cause, Proof};
 use crate::analysis::incidents::{Incident, Mechanism};
 use crate::say;
+use crate::wording::display;
 use crate::wording::obstacles::obstacle_label;
 use crate::wording::request_reasons::label;
 
@@ -14,7 +15,7 @@ impl<'a> AnswerWords<'a> {
     }
 
     /// The incident with this index as a block.
-    pub(crate) fn incident(&self, index: usize) -> FindingText {
+    pub(crate) fn incident(&self, index: usize) -> display::Finding {
         self.finding(&self.whole(index), Emphasis::Share)
     }
 

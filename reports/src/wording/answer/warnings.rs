@@ -3,41 +3,24 @@
 //! A warning claims no cause. It is shown whether or not the run has a finding.
 use sim_core::model::{ServiceId, Subject};
 
-use super::{AnswerWords, FindingText, FixText};
-use crate::analysis::answer::{Finding, Severity, WarningTopic};
+use super::AnswerWords;
+use crate::analysis::answer::{Finding, WarningTopic};
 use crate::analysis::gathered::{Gathered, Standing};
+use crate::analysis::level::Level;
 use crate::analysis::pitfalls::Pitfall;
 use crate::analysis::repairs::ManualRepair;
 use crate::say;
+use crate::wording::display;
 use crate::wording::locale::Locale;
 use crate::wording::obstacles::ruled_out;
 use crate::wording::remarks::{Remark, warnings_beside_obstacles};
 use crate::wording::text::Text;
 
-/// A warning in words.
-#[derive(Clone, Debug)]
-pub struct WarningText {
-    pub(crate) sentence: String,
-    /// The same without a capital and a full stop.
+/// A warning that claims no cause.
+pub(crate) struct Warning {
+    pub(crate) finding: display::Finding,
+    /// Its headline without a capital and a full stop.
     pub(crate) clause: String,
-    /// What to do, in sentences that say that it was not tried.
-    pub(crate) fix: Option<String>,
-}
-
-impl WarningText {
-    /// Adds it to a text for a terminal, laid out as a finding is.
-    pub(crate) fn write(&self, indent: &str, locale: Locale, text: &mut Text) {
-        let fix =
-            |sentence: &String| FixText { sentence: sentence.clone(), is_tried: false, edits: Vec::new() };
-        let block = FindingText {
-            severity: Severity::Warning,
-            headline: self.sentence.clone(),
-            further_costs: None,
-            why: Vec::new(),
-            fixes: self.fix.iter().map(fix).collect(),
-        };
-        block.write(indent, locale, text);
-    }
 }
 
 /// A warning and what to do about it, as clauses.
@@ -50,7 +33,7 @@ impl AnswerWords<'_> {
     }
 
     /// The warnings that belong to no finding.
-    pub(crate) fn warnings(&self) -> Vec<WarningText> {
+    pub(crate) fn warnings(&self) -> Vec<Warning> {
         let is_on_its_own = |topic, remark: &Remark| {
             !self.answer.findings.iter().any(|finding| self.belongs_to(finding, topic, remark))
         };
@@ -58,7 +41,7 @@ impl AnswerWords<'_> {
     }
 
     /// The warnings about a service that the story does not have.
-    pub(crate) fn warnings_of(&self, service: ServiceId) -> Vec<WarningText> {
+    pub(crate) fn warnings_of(&self, service: ServiceId) -> Vec<Warning> {
         let name = self.recording.census.service_name(service);
         let pitfalls = self.answer.pitfalls.iter().filter(|pitfall| pitfall.service() == name);
         let gathered = self.answer.gathered.iter().filter(|gathered| gathered.service == service);
@@ -67,9 +50,10 @@ impl AnswerWords<'_> {
         clauses.into_iter().map(|clauses| self.warning_text(clauses)).collect()
     }
 
-    fn warning_text(&self, (clause, fix): Clauses) -> WarningText {
-        let fix = fix.map(|fix| self.untried(&self.sentence(&fix)).sentence);
-        WarningText { sentence: self.sentence(&clause), clause, fix }
+    fn warning_text(&self, (clause, fix): Clauses) -> Warning {
+        let mut finding = display::Finding::in_locale(Level::Warning, self.sentence(&clause), self.locale);
+        finding.fixes.extend(fix.map(|fix| self.untried(&self.sentence(&fix))));
+        Warning { finding, clause }
     }
 
     /// The first warning that has more details on the cause of a finding, as a sentence. The reasons of requests have all that

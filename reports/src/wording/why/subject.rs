@@ -84,7 +84,7 @@ fn host_of_standalone_container(run: &Run<'_>, name: &str) -> Option<Subject> {
         let Fact::Standalone(fact) = &record.fact else { return None };
         (*fact.container == *name).then_some(Subject::Host(fact.host))
     };
-    run.recording.details().filter_map(host).last()
+    run.recording.details().filter_map(host).next_back()
 }
 
 /// All subjects with their names, by kind and in order of precedence.

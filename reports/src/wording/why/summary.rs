@@ -5,12 +5,13 @@ use sim_core::metrics::impact::ServiceImpact;
 use sim_core::model::{ServiceId, ServiceMode, Subject, TaskState};
 
 use super::conclusions::{Conclusions, conclusions, still_holds, whereabouts, without_tasks};
-use super::slowness::Slowness;
+use super::slowness::{self, Slowness};
 use super::state::{State, service_of};
-use super::{present, quorum, slowness, traffic};
-use crate::analysis::answer::{RunAnswer, Severity};
+use super::{present, quorum, traffic};
+use crate::analysis::answer::RunAnswer;
 use crate::analysis::dependencies::is_untested;
 use crate::analysis::incidents::Reason;
+use crate::analysis::level::Level;
 use crate::analysis::losses::Losses;
 use crate::analysis::managers::can_commit;
 use crate::analysis::outcomes::{WorkOutcome, outcomes};
@@ -182,7 +183,7 @@ fn costliest_wait(service: ServiceId, words: &AnswerWords<'_>) -> Option<String>
         .reasons
         .first()
         .filter(|reason| matches!(reason, Reason::Obstacle { .. } | Reason::Blackout(_)))?;
-    if finding.is_lasting || finding.severity != Severity::Problem {
+    if finding.is_lasting || finding.severity != Level::Problem {
         return None;
     }
     Some(format!("{}: {}", words.costs(finding, Emphasis::Share).first()?, words.clause(reason)?))

@@ -1,7 +1,6 @@
 //! Gives each fact its detail. Docker's own messages become plain words where they are known.
 use sim_core::Recording;
 use sim_core::client::pretty;
-use sim_core::metrics::ObjectIndex;
 use sim_core::model::node::{CallFailure, NodeMessage};
 use sim_core::model::task::NonZeroExit;
 use sim_core::model::{

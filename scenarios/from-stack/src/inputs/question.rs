@@ -4,7 +4,6 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::SystemTime;
 
-use docker_api::Service;
 use dumps::objects::node_names;
 use dumps::scenario::with_node_reference;
 use dumps::secrets::Secret;

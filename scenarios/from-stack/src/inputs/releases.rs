@@ -58,7 +58,7 @@ pub fn of(dump: &Dump) -> SortedMap<String, Releases> {
         let spec = |record: &TaskRecord<'_>| {
             let task_template = record.task.spec.clone();
             let spec = api::ServiceSpec { task_template, ..service.service.spec.clone() };
-            let mut create = convert::service(&spec.into()).ok()?;
+            let mut create = convert::service(&spec).ok()?;
             convert::unpin(&mut create);
             Some(create.spec)
         };

@@ -56,7 +56,7 @@ impl Job<'_> {
                 }
             }
         }
-        let sources = sources_in(&parsed);
+        let sources = sources_in(parsed);
         for source in &sources {
             if !self.can_be_missing(source) {
                 continue;

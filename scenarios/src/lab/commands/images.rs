@@ -182,7 +182,7 @@ impl Job<'_> {
 
     /// Notes what a newcomer would not expect after a command that has succeeded on a host.
     pub(super) fn note_result(&mut self, parsed: &DockerCommand, host: HostId) {
-        for create in created_services(&parsed) {
+        for create in created_services(parsed) {
             let mut ports = create.spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);
             ports
                 .clone()

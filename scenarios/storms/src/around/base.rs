@@ -3,7 +3,6 @@ use std::fmt;
 use std::sync::Arc;
 
 use reports::analysis::untested::Untested;
-use reports::analysis::verdict_notes::VerdictNotes;
 use scenarios::budget::work;
 use scenarios::edit::{self, yaml};
 use scenarios::runner::{self, RunOptions, RunOutcome, StateHashes, Verdict};

@@ -74,7 +74,7 @@ impl RunObserver for Changes {
         } else if let Fact::ServiceUpdateStatus { service, .. } = record.fact {
             *self.phases.entry(service).or_default() += 1;
         }
-        let Some(origin) = self.trace_origin(record, objects) else { return };
+        let Some(origin) = self.trace_origin(record) else { return };
         let is_commit = record.commit.is_some() && !objects.is_elsewhere(record);
         let task_host = task_host(&record.fact, objects);
         if !is_commit && task_host.is_none() {
@@ -108,7 +108,7 @@ impl Changes {
     }
 
     /// Notes and returns the number of the command or fault behind a fact. None if its causes only lead to the start.
-    fn trace_origin(&mut self, record: &FactRecord, objects: &ObjectIndex) -> Option<usize> {
+    fn trace_origin(&mut self, record: &FactRecord) -> Option<usize> {
         let origin = if matches!(record.fact, Fact::Command { .. }) || record.fact.fault().is_some() {
             self.origin_times.push(record.time);
             Some(self.origin_times.len() - 1)

@@ -26,6 +26,7 @@ use crate::store::Store;
 
 /// The outcome of preparing a write request.
 #[derive(Clone, Debug)]
+#[expect(clippy::large_enum_variant, reason = "it is returned once per request, and never stored")]
 pub(crate) enum Prepared {
     /// There is nothing to write.
     Done(ApiResponse),

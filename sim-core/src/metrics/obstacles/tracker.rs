@@ -122,6 +122,7 @@ impl ObstacleTracker {
     }
 
     /// Processes an event that the index knows already, and `availability` does not know yet.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "details are handled here, and all other facts below")]
     pub(in crate::metrics) fn event(
         &mut self,
         record: &FactRecord,

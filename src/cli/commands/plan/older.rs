@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use from_stack::inputs::relative;
-use plans::{Inputs, PlanReport};
+use plans::{Inputs, Plan};
 use scenarios::limits::{self, Budget};
 use stacks::StackFile;
 
@@ -159,7 +159,7 @@ impl OldSide {
     }
 
     /// Adds to the finished plan what it has not compared.
-    pub(super) fn qualify(&self, report: &mut PlanReport) {
+    pub(super) fn qualify(&self, report: &mut Plan) {
         // A file that is missing now is listed as unknown already.
         let uncompared = self.past.uncompared();
         let paths = uncompared.keys().filter(|path| path.exists() || self.folder.is_some());
@@ -167,7 +167,7 @@ impl OldSide {
     }
 
     /// True if the change does not concern the stack, so that a pull request needs no comment on it.
-    pub(super) fn is_untouched(&self, new: &[StackFile], report: &PlanReport) -> bool {
+    pub(super) fn is_untouched(&self, new: &[StackFile], report: &Plan) -> bool {
         let has_same_text =
             self.files.iter().map(|file| &file.contents).eq(new.iter().map(|file| &file.contents));
         report.is_uneventful(has_same_text)

@@ -1,7 +1,7 @@
 //! The files of `--report`.
 use reports::analysis::answer::RunAnswer;
+use reports::document::{Block, Document, Section, Topic};
 use reports::formats::charts::{ErrorBudget, HARM_CHART, harm_chart};
-use reports::formats::document::report::{Part, Report, Section, Topic};
 use reports::formats::open_metrics::{needed_lookback, write_open_metrics_from};
 use reports::formats::report::report_for_page;
 use reports::locale::Locale;
@@ -12,9 +12,13 @@ use sim_core::kernel::SimTime;
 use sim_core::model::ObjectId;
 use sim_core::record::Keep;
 
+use super::examine::Examined;
 use super::folder::{METRICS_CSV, METRICS_JSON, OPEN_METRICS, PAGE, ReportFolder};
-use super::{ProgressAndTrace, RunExtras, simulate, tables};
+use super::load::Loaded;
+use super::simulate::ProgressAndTrace;
+use super::tables;
 use crate::arguments::StartTime;
+use crate::commands::simulate;
 use crate::failure::CliError;
 use crate::files::Transaction;
 use crate::progress::{RunBar, Steps};
@@ -24,18 +28,22 @@ use crate::{output, secrets};
 const RECOVERIES_CHART: &str = "recoveries.svg";
 
 /// What the page of a run opens on, without its charts.
-pub(super) fn document(answer: &RunAnswer<'_>, extras: &RunExtras, locale: Locale) -> Report {
-    let mut report = report_for_page(answer, extras.ties.line_in("", locale), locale);
-    report
-        .sections
-        .push(Section::new(Topic::Assumptions, extras.assumptions.iter().map(Part::plain).collect()));
-    if let Some(comparison) = &extras.comparison {
+pub(super) fn document(
+    answer: &RunAnswer<'_>,
+    loaded: &Loaded,
+    examined: &Examined,
+    locale: Locale,
+) -> Document {
+    let assumptions = loaded.source.assumptions(&loaded.scenario);
+    let mut report = report_for_page(answer, examined.ties.line_in("", locale), locale);
+    report.add_sections([Section::new(Topic::Assumptions, assumptions.iter().map(Block::line).collect())]);
+    if let Some(comparison) = &examined.comparison {
         let parts = vec![
-            Part::plain(comparison.verdict()),
-            Part::Prose(comparison.notes(usize::MAX)),
-            Part::faint(say!(locale, "report-only-swarm")),
+            Block::line(comparison.verdict()),
+            Block::Prose(comparison.notes(usize::MAX)),
+            Block::faint_line(say!(locale, "report-only-swarm")),
         ];
-        report.sections.push(Section::new(Topic::Comparison, parts));
+        report.add_sections([Section::new(Topic::Comparison, parts)]);
     }
     report
 }
@@ -45,7 +53,7 @@ pub(super) fn write_files(
     transaction: &mut Transaction,
     folder: &ReportFolder<'_>,
     (scenario, answer): (&Scenario, &RunAnswer<'_>),
-    (mut document, data): (Report, &str),
+    (mut document, data): (Document, &str),
     start_time: Option<StartTime>,
 ) -> Result<(), CliError> {
     let run = answer.run();
@@ -73,14 +81,14 @@ pub(super) fn write_files(
             Some(svg) => {
                 transaction.write(file, &svg)?;
                 if name != RECOVERIES_CHART {
-                    charts.push(Part::Chart { meaning, svg });
+                    charts.push(Block::Chart { meaning, svg });
                 }
             }
             // A chart of an earlier run would be taken for one of this run.
             None => transaction.remove_if_own(file),
         }
     }
-    document.sections.push(Section::new(Topic::Charts, charts));
+    document.add_sections([Section::new(Topic::Charts, charts)]);
 
     // The page may compress its data, where the writer cannot see a secret.
     secrets::allow(viewer::PAGE);
@@ -120,11 +128,11 @@ pub(super) fn page_data(
     scenario: &Scenario,
     answer: &RunAnswer<'_>,
     view: &PageView,
-    extras: &RunExtras,
+    examined: &Examined,
     locale: Locale,
     steps: &mut Steps,
 ) -> Result<String, CliError> {
-    let (run, comparison) = (answer.run(), extras.comparison.as_ref());
+    let (run, comparison) = (answer.run(), examined.comparison.as_ref());
     let mut data = |answer: &RunAnswer<'_>, view| {
         steps.next("preparing the replay", || {
             let mut data = reports::formats::page::page_data(answer, view, locale);
@@ -138,13 +146,14 @@ pub(super) fn page_data(
     else {
         return Ok(data(answer, view));
     };
-    let scenario = extras.extended.as_ref().unwrap_or(scenario);
+    let scenario = examined.extended.as_ref().unwrap_or(scenario);
     let (longer, view) = simulate(scenario, &run.scenario.file, || continued(scenario, end, locale))?;
     // What a remedy saves was counted in the planned run.
     let mut tallies = longer.recording.tallies.iter().zip(&run.recording.tallies);
     let has_same_requests = tallies.all(|(longer, planned)| longer.total() == planned.total());
     // Only those that it advises have had all their runs.
-    let advised = extras.remedies.iter().zip(reports::analysis::losses::is_advised(run, &extras.remedies));
+    let advised =
+        examined.remedies.iter().zip(reports::analysis::losses::is_advised(run, &examined.remedies));
     let advised = advised.filter(|(_, is_advised)| *is_advised && has_same_requests);
     let remedies: Vec<_> = advised.map(|(remedy, _)| remedy.clone()).collect();
     let longer = Run { recording: &longer.recording, view: longer.simulation.view(), ..*run };

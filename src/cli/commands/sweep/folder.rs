@@ -3,17 +3,17 @@ use std::fs::{self, File};
 use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
-use reports::formats::document::report::is_report_page;
+use reports::formats::document::html::is_report_page;
 use scenarios::limits;
 use sweeps::page::report_page;
 use sweeps::{Results, Runner, Summary, Sweep, SweepError, arrow, csv, distribution, heat_map, parquet};
 
 use super::shards;
+use crate::ExitStatus;
 use crate::commands::storm;
 use crate::failure::CliError;
 use crate::files::{self, Content, Output, Transaction, head, is_chart, is_temporary, read_regular};
-use crate::output::quoted;
-use crate::{ExitStatus, output};
+use crate::output::{self, quoted};
 
 pub(super) const MANIFEST: &str = "sweep.json";
 /// An empty file. It stays, because removing it would let two processes lock different files.

@@ -3,7 +3,6 @@
 //! A write probe created a config. Here it creates a service without tasks, which is also one transaction. A
 //! recording lists only some of its probes, but has the figures of all of them, so these figures are used as
 //! they are.
-use std::sync::Arc;
 
 use serde_json::Value;
 use sim_core::kernel::{SimDuration, SimTime};

@@ -132,7 +132,6 @@ fn packets(firewall: &Firewall) -> Result<String, &'static str> {
     match firewall.packets {
         Packets::Esp => Ok("esp".to_owned()),
         Packets::DataPathPort(port) => Ok(format!("udp/{port}")),
-        _ => Err("the player does not know these packets"),
     }
 }
 

@@ -13,7 +13,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::process::ExitCode;
 
-use scenarios::controllers::DeclaredController;
 use scenarios::generated::take_faults_of_leader;
 use scenarios::{Scenario, ScenarioOptions, text_of};
 use serde_json::{Value, json};

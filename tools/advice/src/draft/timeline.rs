@@ -1,5 +1,4 @@
 //! Adds the commands of a repair to the timeline of a draft.
-use std::sync::Arc;
 
 use scenarios::shell::quote;
 use sim_core::kernel::{SimDuration, SimTime};

@@ -1,9 +1,9 @@
 //! The risks that the stack files and the command line accept.
 use sim_core::kernel::SortedSet;
 
-use from_stack::error::PlanError;
 use crate::findings::accept::{Acceptance, Accepted};
 use crate::findings::risks;
+use from_stack::error::PlanError;
 use from_stack::inputs::ReadStack;
 use from_stack::words::{key, list, plain};
 

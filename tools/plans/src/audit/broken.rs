@@ -11,7 +11,7 @@ use super::settings::SettingsProblem;
 use super::{Risk, RiskCase, RiskFix, room, scenario, trial};
 use crate::doctor::{Diagnosis, Repair, Topic};
 use crate::findings::causes::{UNHEALTHY, of_unseen_kill};
-use crate::findings::{Level, ReportedFinding, risks};
+use crate::findings::{Finding, Level, risks};
 use crate::fixes::untried_repair;
 use from_stack::specs::existing;
 use from_stack::trial::exits::unseen_kill;
@@ -307,8 +307,7 @@ fn services_without_tasks(model: &Model, failure: &TaskFailure, names: &[&String
 /// The risk for problems of one kind and level in the settings. They come from rules. A problem that
 /// failed requests confirm is named first.
 fn misconfigured_services(model: &Model, problems: &[&SettingsProblem]) -> Risk {
-    let confirming_site =
-        |finding: &ReportedFinding| model.broken_sites.iter().find(|site| site.confirms(finding));
+    let confirming_site = |finding: &Finding| model.broken_sites.iter().find(|site| site.confirms(finding));
     let confirmed = problems.iter().find(|problem| confirming_site(&problem.finding).is_some());
     let SettingsProblem { finding: first, text_with_full_names } = confirmed.unwrap_or(&problems[0]);
     let others =

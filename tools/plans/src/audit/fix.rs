@@ -1,6 +1,6 @@
 //! Tries the remedy of a row: against the events of the row, and against all that can harm the data of its services.
-use reports::analysis::impact::Impact;
 use advice::search::{Measurement, Verdict, confirm};
+use reports::analysis::impact::Impact;
 use scenarios::cluster::secs;
 use scenarios::shell::quote;
 use sim_core::kernel::{SortIndirect, SortedSet};

@@ -1,11 +1,11 @@
 //! Judges what an event has done to each service. [`super::cause`] reads why.
 use std::ops::Range;
 
-use sim_core::metrics::impact::is_user_outage;
-use sim_core::model::obstacle::{Obstacle, ObstacleKind};
-use sim_core::metrics::obstacles::Trigger;
 use sim_core::kernel::{SimDuration, SortedMap};
+use sim_core::metrics::impact::is_user_outage;
+use sim_core::metrics::obstacles::Trigger;
 use sim_core::model::DataEvent;
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use trials::{FINAL_WINDOW, Recovery, whole_seconds};
 
 pub(super) use super::cause::Cause;

@@ -7,7 +7,7 @@ use scenarios::cluster::secs;
 use scenarios::known_images::ImagesFile;
 use scenarios::profile::{Clue, Data, Profiles, Role};
 use scenarios::sites::{Importance, SiteModel, label_proxy};
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::metrics::obstacles::ObstacleTime;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{HostSetup, SecondWriter, SwarmPart};
@@ -17,19 +17,19 @@ use trials::{Base, bring_up, remaining_obstacles, serving_replicas, start_cluste
 
 use super::dead::{self, LongRun, Symptom, TaskFailure};
 use super::seeds::SeededBases;
+pub(super) use super::service::Service;
 use super::settings::SettingsProblem;
+pub(super) use super::site::Site;
 use super::site::sites;
 use super::start::{Input, Start};
 use super::{sharing, trial};
+use crate::findings::{Finding, reach};
 use from_stack::error::PlanError;
-use crate::findings::{ReportedFinding, reach};
 use from_stack::inputs::{NODES_WITH_REQUESTS, checks, data_nodes};
 use from_stack::specs::existing;
 use from_stack::trial::eligible_nodes;
 use from_stack::trial::exits::has_ended_unhealthy;
 use from_stack::words::Names;
-pub(super) use super::service::Service;
-pub(super) use super::site::Site;
 
 /// The settled cluster from which all trials fork, with its hosts, services and sites.
 pub(super) struct Model {
@@ -73,7 +73,7 @@ pub(super) struct Model {
     /// The warnings about settings that get a row, although no fault shows them.
     pub(super) warnings: Vec<SettingsProblem>,
     /// The other warnings about settings, which nothing confirms.
-    pub(super) suspect_settings: Vec<ReportedFinding>,
+    pub(super) suspect_settings: Vec<Finding>,
     /// Sentences about the health checks that are assumed to pass, or that ask a closed port.
     pub(super) notes_on_checks: Vec<String>,
     /// The time that programs need to listen, and then proxies to find them, in whole seconds.
@@ -361,8 +361,7 @@ fn settled_cluster(setup: &Arc<Setup>, warm_up: SimDuration, keep: Keep) -> Resu
     cluster.run_for(SimTime::from_secs(1).since(cluster.now()));
     bring_up(&mut cluster);
     cluster.run_for(warm_up + secs(1));
-    let managers_down =
-        setup.managers().filter(|host| setup.initial_state.down.contains(host)).count();
+    let managers_down = setup.managers().filter(|host| setup.initial_state.down.contains(host)).count();
     if cluster.leader().is_none() || managers_down * 2 >= setup.managers().count() {
         return Err(PlanError::refused(
             "the swarm has no leader, because too many of its managers are down",

@@ -7,6 +7,7 @@
 //! their number of other tasks. So all filters apply, and no task counts on a node that cannot start it.
 use std::sync::Arc;
 
+use docker_api::Task;
 use scenarios::Cluster;
 use scenarios::cluster::Harness;
 use sim_core::kernel::{SortedMap, SortedSet};
@@ -14,7 +15,6 @@ use sim_core::model::command::StackDeploy;
 use sim_core::model::{HostId, Service, ServiceMode, Setup, TaskState};
 use sim_core::policy::{NodeView, PlacementPolicy, Rank, TaskView};
 use sim_core::record::Keep;
-use docker_api::Task;
 
 use from_stack::inputs::assumed::dump::running_task;
 use from_stack::specs::check_never_passes;

@@ -2,9 +2,9 @@
 //!
 //! The repair of an obstacle comes from [`repair_settings`](super::repair_settings). The other remedies let a service outlast an event whose
 //! obstacles no setting removes, or protect its data.
-use reports::analysis::profile::Danger;
 use advice::rules::named::{HEALTH_CHECK, ROLL_BACK_ON_FAILURE, SECOND_REPLICA, START_FIRST};
 use advice::{DataRisk, Rule, ServiceOption, SettingValue};
+use reports::analysis::profile::Danger;
 use scenarios::shell::quote;
 use scenarios::sites::has_socket;
 use sim_core::model::command::{ClientWait, ServiceCreate};

@@ -1,8 +1,8 @@
 //! Finds the services whose next task has no node: as the cluster is, and after a fix that takes up room.
 use scenarios::Cluster;
-use sim_core::model::obstacle::Obstacle;
 use sim_core::kernel::SortedSet;
 use sim_core::model::TaskState;
+use sim_core::model::obstacle::Obstacle;
 use trials::{Action, Base};
 
 use super::Trials;

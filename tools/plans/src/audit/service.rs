@@ -1,9 +1,9 @@
 //! What an audit knows about one service of the settled cluster.
 use std::sync::Arc;
 
-use reports::analysis::profile::Withheld;
 use advice::DataRisk;
 use advice::safety::{Situation, withheld};
+use reports::analysis::profile::Withheld;
 use scenarios::profile::{Data, Profile};
 use sim_core::kernel::SimDuration;
 use sim_core::model::{FailureAction, PublishMode, RestartCondition, ServiceId, ServiceMode, ServiceSpec};

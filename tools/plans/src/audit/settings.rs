@@ -7,7 +7,7 @@ use crate::findings::kinds::{
     separate_stores, variable_missing, volume_suspect,
 };
 use crate::findings::settings::Settings;
-use crate::findings::{Level, ReportedFinding};
+use crate::findings::{Finding, Level};
 
 /// The kinds of problems that can make the tasks of a service fail.
 const FATAL_CODES: [&str; 5] = [
@@ -24,7 +24,7 @@ const ROW_CODES: [&str; 3] =
 
 /// A mistake that the settings show.
 pub(super) struct SettingsProblem {
-    pub(super) finding: ReportedFinding,
+    pub(super) finding: Finding,
     /// The text of the finding with `shop_web` for `web`, as scenarios need it.
     pub(super) text_with_full_names: String,
 }
@@ -60,9 +60,9 @@ impl Model {
                 .iter()
                 .find_map(|source| source.locate(full.service.as_ref()?, &full.keys));
             if finding.level == Level::Problem || self.confirms_warning(&finding, services) {
-                self.unreachable.push(SettingsProblem { finding, text_with_full_names: full.finding.text });
+                self.unreachable.push(SettingsProblem { finding, text_with_full_names: full.text });
             } else if finding.level == Level::Warning && ROW_CODES.contains(&finding.code) {
-                self.warnings.push(SettingsProblem { finding, text_with_full_names: full.finding.text });
+                self.warnings.push(SettingsProblem { finding, text_with_full_names: full.text });
             } else if finding.level == Level::Warning
                 && !input.accepted.has(finding.service.as_deref(), finding.code)
             {
@@ -72,7 +72,7 @@ impl Model {
     }
 
     /// True if requests confirm a warning about a route. An undefined middleware needs none if the proxy is known.
-    fn confirms_warning(&self, finding: &ReportedFinding, services: &[&ServiceCreate]) -> bool {
+    fn confirms_warning(&self, finding: &Finding, services: &[&ServiceCreate]) -> bool {
         let is_proxy_known = self.input.images.is_empty();
         let has_failed = self.broken_sites.iter().any(|site| site.confirms(finding));
         if no_route::is_about_middleware(finding, services) {

@@ -4,7 +4,7 @@ use sim_core::kernel::SortedSet;
 use sim_core::model::PublishMode;
 use sim_core::model::setup::RequestUrl;
 
-use crate::findings::ReportedFinding;
+use crate::findings::Finding;
 use from_stack::trial::Cause;
 
 /// A host name behind a proxy, or a published port.
@@ -36,7 +36,7 @@ impl Site {
     }
 
     /// True if its requests fail because of a finding.
-    pub(super) fn confirms(&self, finding: &ReportedFinding) -> bool {
+    pub(super) fn confirms(&self, finding: &Finding) -> bool {
         let (Some(failing), Some(url)) = (&finding.failing, &self.url) else { return false };
         let is_same_service = finding.service.as_ref() == Some(&self.service);
         self.causes.iter().any(|cause| {

@@ -1,17 +1,18 @@
 //! Deploys stack files to an assumed cluster, and describes the result as a dump would.
 use std::sync::Arc;
 
+use docker_api::Service;
 use scenarios::known_images;
 use scenarios::profile::Statements;
 use scenarios::sites::SiteHints;
 use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::model::command::StackDeploy;
 use sim_core::model::{FileSpec, ServiceSpec, Setup};
-use docker_api::Service;
 
 use super::placement::Placer;
 use super::start::Input;
 use super::{AuditOptions, AuditedStack};
+use docker_commands::unknown::Unknown;
 use from_stack::error::PlanError;
 use from_stack::inputs::assumed::dump::{add_proxies, complete, network, proxy_images};
 use from_stack::inputs::assumed::{self, is_same, provide_prerequisites};
@@ -21,7 +22,6 @@ use from_stack::inputs::nearby::NearbyFiles;
 use from_stack::inputs::sites::add_hints;
 use from_stack::inputs::stated::{self, ClusterFlags, StatedCluster};
 use from_stack::inputs::{Assumptions, NAME_MAX, ReadStack, StackSource, checks, read_stack, required};
-use docker_commands::unknown::Unknown;
 use from_stack::words::key;
 
 /// The cluster after the stacks have been deployed in their order. A stack that docker refuses is left out, unless no

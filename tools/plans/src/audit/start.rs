@@ -2,36 +2,38 @@
 //! shows exactly what was tried.
 use std::sync::Arc;
 
+use docker_api as api;
 use dumps::engine::LocalEngine;
 use dumps::{Dump, Values};
-use scenarios::edit::yaml;
 use scenarios::budget::Meter;
+use scenarios::edit::yaml;
 use scenarios::known_images::{self, ImagesFile};
 use scenarios::profile::Statements;
 use scenarios::sites::SiteHints;
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Map, Value, json};
-use sim_core::kernel::{SortIndirect, SimDuration, SortedMap, SortedSet};
-use sim_core::model::setup::by_image::{find_by_image, has_image_key};
+use sim_core::kernel::{SimDuration, SortIndirect, SortedMap, SortedSet};
 use sim_core::model::command::STACK_LABEL;
+use sim_core::model::setup::by_image::{find_by_image, has_image_key};
 use sim_core::model::setup::image_name;
 use sim_core::model::{ServiceSpec, Setup, TaskState};
-use docker_api as api;
 
 use super::accepted::AcceptedRisks;
 use super::events::{Kind, bad_image};
 use super::placement::Placer;
 use crate::doctor::{Checkup, Diagnosis, Topic};
-use from_stack::error::PlanError;
 use crate::findings::Level;
 use crate::findings::accept::Acceptance;
+use docker_commands::unknown::Unknown;
+use from_stack::error::PlanError;
 use from_stack::inputs::assumed::{eligible, is_open};
 use from_stack::inputs::local::LocalParts;
 use from_stack::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
 use from_stack::inputs::stated::StatedCluster;
 use from_stack::inputs::{Assumptions, StackSource, checks, required};
-use from_stack::specs::{existing, has_cluster_volume, has_effective_check, replicas, starts_first, time_of_exit};
-use docker_commands::unknown::Unknown;
+use from_stack::specs::{
+    existing, has_cluster_volume, has_effective_check, replicas, starts_first, time_of_exit,
+};
 
 /// When the program of a broken release exits, unless a health check that always passes would not have run by then.
 const EARLY_EXIT: SimDuration = SimDuration::from_secs(1);

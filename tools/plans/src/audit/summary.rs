@@ -1,10 +1,10 @@
 //! Puts the rows, what is broken already, what is fine and what is assumed into an [`Audit`].
 mod caveats;
 
-use reports::{counted, plural};
 use dumps::objects::node_names;
-use sim_core::metrics::obstacles::UpdateOutcome;
+use reports::{counted, plural};
 use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
+use sim_core::metrics::obstacles::UpdateOutcome;
 use sim_core::model::ServiceMode;
 
 use self::caveats::{assumptions, caveats, mistakes};

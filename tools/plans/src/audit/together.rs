@@ -1,7 +1,6 @@
 //! Tries the fixes of all rows together, so that an audit of the fixed cluster takes none of them back.
 use sim_core::kernel::{SortIndirect, SortedMap};
 
-use super::{Trials, trial};
 use super::events::Event;
 use super::fix::{self, Fix};
 use super::harm::{self, Case, Cause, Harm};
@@ -9,6 +8,7 @@ use super::model::Model;
 use super::remedy::Change;
 use super::room::Shortage;
 use super::rows::Row;
+use super::{Trials, trial};
 use crate::findings::Level;
 use from_stack::trial::in_parallel;
 

@@ -2,13 +2,13 @@
 use std::ops::Range;
 
 use scenarios::Cluster;
-use scenarios::cluster::{millis, secs};
 use scenarios::budget::work;
+use scenarios::cluster::{millis, secs};
 use sim_core::Store;
-use sim_core::kernel::{SortIndirect, SimDuration, SimTime, SortedMap, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::metrics::impact::user_outages;
-use sim_core::model::obstacle::ObstacleKind;
 use sim_core::metrics::obstacles::{Obstacles, UpdateOutcome, UpdateRecord};
+use sim_core::model::obstacle::ObstacleKind;
 use sim_core::model::setup::{EntryCheck, Origin};
 use sim_core::model::{Availability, ServiceId, TaskState, TrafficId};
 use sim_core::traffic::Counts;

@@ -12,7 +12,7 @@ use super::rows::Row;
 use super::{Risk, RiskCase, scenario};
 use crate::findings::kinds::separate_stores;
 use crate::findings::risks::HOST_PORT_MOVES;
-use crate::findings::{Level, ReportedFinding};
+use crate::findings::{Finding, Level};
 use from_stack::trial::DeployingNodeTrial;
 use from_stack::words::{grouped, list, plain};
 
@@ -25,7 +25,7 @@ pub(super) fn risks(model: &Model, rows: &[Row]) -> (Vec<Risk>, usize) {
     });
     let mut risks = Vec::new();
     for ((code, _), problems) in grouped(by_kind) {
-        let findings: Vec<&ReportedFinding> = problems.iter().map(|problem| &problem.finding).collect();
+        let findings: Vec<&Finding> = problems.iter().map(|problem| &problem.finding).collect();
         let first = findings[0];
         let service = first.service.as_deref().unwrap_or_default();
         let (remedy, reasons) = first.reasons.split_last().expect("each of these kinds ends with its remedy");
@@ -85,7 +85,7 @@ fn wandering_ports(model: &Model, rows: &[Row]) -> Option<Risk> {
     })
 }
 
-fn case(finding: &ReportedFinding) -> RiskCase {
+fn case(finding: &Finding) -> RiskCase {
     let case = down_case(finding.service.as_deref().unwrap_or_default(), Vec::new(), finding.text.clone());
     match finding.code == separate_stores::KIND.code {
         true => RiskCase { harm: "separate-data", ..case },

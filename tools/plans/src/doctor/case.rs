@@ -1,16 +1,17 @@
 //! What is known about a cluster, and the questions that several diagnoses ask about it.
 use std::time::Duration;
 
-use reports::WritableMount;
-use reports::analysis::profile::Withheld;
 use advice::DataRisk;
 use advice::safety::{Situation, withheld};
-use dumps::history::{Condition, ReplicaHistory, ServiceHistory, TaskRecord, histories};
-use dumps::engine::LocalEngine;
-use dumps::pasted::Pasted;
-use dumps::adjust::adjustments;
-use dumps::objects::time;
+use docker_api::Node;
 use dumps::Dump;
+use dumps::adjust::adjustments;
+use dumps::engine::LocalEngine;
+use dumps::history::{Condition, ReplicaHistory, ServiceHistory, TaskRecord, histories};
+use dumps::objects::time;
+use dumps::pasted::Pasted;
+use reports::WritableMount;
+use reports::analysis::profile::Withheld;
 use scenarios::profile::{Clue, Profile, Role};
 use scenarios::sites::calls::{self, Call};
 use sim_core::kernel::{SortedMap, SortedSet};
@@ -18,7 +19,6 @@ use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::spec::Mount;
 use sim_core::model::{HostId, ServiceSpec, Storage, TaskState};
-use docker_api::Node;
 
 use super::copy::{ClusterCopy, allowed_hosts};
 use super::evidence::{TasksByNode, tasks_by_node};
@@ -183,11 +183,7 @@ impl<'a> Case<'a> {
 
     /// What the program of a service does if another one has its data open. None if that is not known.
     pub(super) fn second_writer(&self, service: &str) -> Option<SecondWriter> {
-        self.copy
-            .as_ref()?
-            .setup
-            .data_of(&self.spec(service)?.task.container.image)?
-            .second_writer
+        self.copy.as_ref()?.setup.data_of(&self.spec(service)?.task.container.image)?.second_writer
     }
 
     /// True if a service mounts the data of a program that must have it to itself.

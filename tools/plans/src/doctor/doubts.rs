@@ -1,6 +1,6 @@
 //! What a trial on the copy takes for granted, although the dump gives reason to doubt it.
-use dumps::history::{Condition, ServiceHistory, TaskRecord};
 use dumps::errors::ErrorClass;
+use dumps::history::{Condition, ServiceHistory, TaskRecord};
 use dumps::objects::time;
 use sim_core::model::TaskState;
 use sim_core::model::setup::SecondWriter;

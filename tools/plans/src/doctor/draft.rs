@@ -1,10 +1,10 @@
 //! A row before its repairs are tried.
-use reports::locale::Locale;
 use advice::repairs::repairs_for;
 use dumps::errors::ErrorClass;
+use reports::locale::Locale;
 use scenarios::sites::Route;
-use sim_core::model::obstacle::Obstacle;
 use sim_core::model::Setup;
+use sim_core::model::obstacle::Obstacle;
 
 use super::{Cause, Diagnosis, Repair, Topic, shell};
 use crate::findings::Level;

@@ -110,9 +110,8 @@ impl<'c, 'a> Group<'c, 'a> {
             (true, true) => " Run the update only after that.",
             (true, false) => "",
         };
-        let candidate = Candidate::new(text.into() + order, commands).changing(move |setup| {
-            setup.initial_state.failures.retain(|name, _| !names.contains(name))
-        });
+        let candidate = Candidate::new(text.into() + order, commands)
+            .changing(move |setup| setup.initial_state.failures.retain(|name, _| !names.contains(name)));
         let candidate = if assumption.is_empty() { candidate } else { candidate.assuming(assumption) };
         Candidate { assumes_success: true, ..candidate }
     }

@@ -4,12 +4,12 @@ use std::sync::Arc;
 use advice::evidence::Evidence;
 use advice::repairs::repairs_for;
 use advice::{self, Rule, ServiceOption};
-use scenarios::cluster::secs;
 use dumps::history::ServiceHistory;
-use sim_core::model::setup::by_image::image_key;
-use sim_core::model::obstacle::{Obstacle, ObstacleKind};
+use scenarios::cluster::secs;
 use sim_core::model::Setup;
 use sim_core::model::command::{ClientWait, ResolveImage, StackDeploy};
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
+use sim_core::model::setup::by_image::image_key;
 
 use super::case::Case;
 use super::draft::Candidate;

@@ -1,6 +1,6 @@
 //! Gives the recorded problems of a simulated service the codes of `doctor`, for the key `diagnoses` in the JSON of `why`.
-use reports::wording::why::{Problem, ProblemKind};
 use dumps::errors::ErrorClass;
+use reports::wording::why::{Problem, ProblemKind};
 use sim_core::model::obstacle::{Obstacle, PlacementFilter, Rejection};
 use sim_core::model::{DataState, NeedReaction};
 

@@ -1,13 +1,13 @@
 //! Tries the candidates of a row on the copy of the cluster.
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use reports::plural;
-use scenarios::Cluster;
-use reports::analysis::data_notes::is_harm;
-use scenarios::cluster::secs;
 use dumps::history::{Condition, ServiceHistory, TaskRecord};
 use dumps::objects::node_names;
 use dumps::scenario::with_node_reference;
+use reports::analysis::data_notes::is_harm;
+use reports::plural;
+use scenarios::Cluster;
+use scenarios::cluster::secs;
 use scenarios::shell::quote;
 use scenarios::sites::Route;
 use sim_core::kernel::{SimDuration, SortedSet};

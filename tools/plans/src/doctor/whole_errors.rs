@@ -1,7 +1,7 @@
 //! The errors whose reason `doctor` does not know. An operator's terminal gets them in full.
 use dumps::errors::ErrorClass;
-use dumps::secrets::MaskedError;
 use dumps::history::{ServiceHistory, TaskRecord};
+use dumps::secrets::MaskedError;
 
 use super::case::Case;
 

@@ -19,7 +19,6 @@ const RETIRED: [&str; 1] = ["behind-traefik"];
 
 /// A kind of finding that is accepted. It is written `KIND` or `SERVICE:KIND`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Acceptance {
     /// The service, as the file names it. None for the whole stack.
     pub service: Option<String>,

@@ -5,16 +5,16 @@
 use std::sync::Arc;
 
 use scenarios::profile::keeps_data;
-use sim_core::kernel::{SortIndirect, SimDuration, SortedSet};
-use sim_core::model::setup::by_image::image_key;
+use sim_core::kernel::{SimDuration, SortIndirect, SortedSet};
 use sim_core::model::command::{ResolveImage, STACK_IMAGE_LABEL, StackDeploy};
+use sim_core::model::setup::by_image::image_key;
 use sim_core::model::setup::{ImageProfile, ImageSetup};
 use sim_core::model::{HostId, ServiceSpec};
 
-use from_stack::fields::{Change, Field};
 use crate::findings::accept::Accepted;
 use crate::findings::data::is_overlap_in_update;
-use crate::findings::{Evidence, Level, Proof, ReportedFinding, Topic, kinds};
+use crate::findings::{Evidence, Finding, Level, Proof, Topic, kinds};
+use from_stack::fields::{Change, Field};
 use from_stack::inputs::{Gaps, Prepared};
 use from_stack::trial::{Action, End, Runs, ServiceOutcome, ServicePlan, full_name};
 use from_stack::words::{belongs, span};
@@ -40,9 +40,9 @@ const ROLLOUT_SETTINGS: [&str; 12] = [
 
 /// Sets `is_new` and `is_transient` of all findings, by running the baseline where needed. Standing findings about
 /// unchanged services become notes.
-pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
+pub(crate) fn judge(findings: &mut [Finding], evidence: &Evidence<'_>) {
     findings.iter_mut().for_each(|finding| finding.is_transient = is_transient(finding, evidence.runs));
-    let is_undecided = |finding: &ReportedFinding| finding.is_new && may_be_preexisting(finding, evidence);
+    let is_undecided = |finding: &Finding| finding.is_new && may_be_preexisting(finding, evidence);
     if evidence.is_new || !findings.iter().any(is_undecided) {
         return;
     }
@@ -65,7 +65,7 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
                 false => !preexisting.iter().any(|old| covers(old, finding, &baseline)),
             };
         }
-        let depends_on_seed = |finding: &ReportedFinding| finding.topic() != Some(Topic::Settings);
+        let depends_on_seed = |finding: &Finding| finding.topic() != Some(Topic::Settings);
         if count == run_count
             || !findings.iter().any(|finding| is_undecided(finding) && depends_on_seed(finding))
         {
@@ -81,7 +81,7 @@ pub(crate) fn judge(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
 }
 
 /// Makes a note of a standing finding about what the deployment leaves alone, so that it does not decide the verdict.
-fn mute_if_untouched(finding: &mut ReportedFinding, evidence: &Evidence<'_>) {
+fn mute_if_untouched(finding: &mut Finding, evidence: &Evidence<'_>) {
     let is_left_alone =
         !finding.is_transient && service_of(finding, evidence).is_some_and(ServicePlan::stays);
     if !finding.is_new && (is_left_alone || evidence.services.iter().all(ServicePlan::stays)) {
@@ -93,16 +93,16 @@ fn mute_if_untouched(finding: &mut ReportedFinding, evidence: &Evidence<'_>) {
 /// Adds what an update cost before the change to a finding about transient downtime. The finding becomes a note if
 /// the downtime ends an overlap of two writers that is among the `preexisting` findings.
 fn explain_new_downtime(
-    finding: &mut ReportedFinding,
+    finding: &mut Finding,
     evidence: &Evidence<'_>,
     baseline: &Runs<'_>,
-    preexisting: &[ReportedFinding],
+    preexisting: &[Finding],
 ) {
     // The baseline has no update of a service that suffers from the change of another one.
     let comparison = comparison_with_baseline(finding, baseline)
         .filter(|_| service_of(finding, evidence).is_some_and(is_touched));
     finding.reasons.extend(comparison);
-    let is_same_service = |old: &&ReportedFinding| old.service == finding.service;
+    let is_same_service = |old: &&Finding| old.service == finding.service;
     let had_overlap =
         preexisting.iter().filter(is_same_service).any(|old| is_overlap_in_update(old, baseline));
     if had_overlap && only_stops_first(finding, evidence) {
@@ -111,7 +111,7 @@ fn explain_new_downtime(
 }
 
 /// True if a service with data changes its update order, and neither has fewer tasks nor replaces more at once.
-fn only_stops_first(finding: &ReportedFinding, evidence: &Evidence<'_>) -> bool {
+fn only_stops_first(finding: &Finding, evidence: &Evidence<'_>) -> bool {
     let Some(service) = service_of(finding, evidence) else { return false };
     let changes = |path: &str| service.fields.iter().any(|field| field.path == path);
     let specs = outcomes_of(finding, evidence.runs).into_iter().filter_map(|run| run.after.as_ref());
@@ -122,7 +122,7 @@ fn only_stops_first(finding: &ReportedFinding, evidence: &Evidence<'_>) -> bool 
 }
 
 /// Makes a note of the pause that keeps two tasks off the same data.
-fn downgrade_to_note(finding: &mut ReportedFinding) {
+fn downgrade_to_note(finding: &mut Finding) {
     let until = finding.until.as_ref().map(|until| format!(", {until}")).unwrap_or_default();
     finding.text = format!(
         "With stop-first, the old and the new task no longer write at once. A pause is the price of safe data. {}{until}.",
@@ -133,7 +133,7 @@ fn downgrade_to_note(finding: &mut ReportedFinding) {
 
 /// True if the baseline could have this finding too. False for findings that only this change can cause, and for a
 /// change that harms data or cannot finish, which counts as new whatever the old files did.
-fn may_be_preexisting(finding: &ReportedFinding, evidence: &Evidence<'_>) -> bool {
+fn may_be_preexisting(finding: &Finding, evidence: &Evidence<'_>) -> bool {
     let is_problem = finding.level == Level::Problem;
     let is_always_new = |service: &ServicePlan| {
         let harms_data = is_problem && finding.topic() == Some(Topic::Data);
@@ -151,7 +151,7 @@ fn may_be_preexisting(finding: &ReportedFinding, evidence: &Evidence<'_>) -> boo
         && !service_of(finding, evidence).is_some_and(is_always_new)
 }
 
-fn service_of<'a>(finding: &ReportedFinding, evidence: &Evidence<'a>) -> Option<&'a ServicePlan> {
+fn service_of<'a>(finding: &Finding, evidence: &Evidence<'a>) -> Option<&'a ServicePlan> {
     evidence.services.iter().find(|service| Some(&service.name) == finding.service.as_ref())
 }
 
@@ -234,7 +234,7 @@ fn startup_times(profile: &ImageProfile) -> [SimDuration; 4] {
 }
 
 /// The findings of the baseline, in which the `released` services count as updated. Empty if docker refuses it.
-fn findings_of(baseline: &Runs<'_>, released: &SortedSet<String>) -> Vec<ReportedFinding> {
+fn findings_of(baseline: &Runs<'_>, released: &SortedSet<String>) -> Vec<Finding> {
     if baseline.outcomes.iter().any(|outcome| outcome.refusal.is_some()) {
         return Vec::new();
     }
@@ -250,7 +250,7 @@ fn findings_of(baseline: &Runs<'_>, released: &SortedSet<String>) -> Vec<Reporte
 }
 
 /// True if `old`, a finding of the baseline, is about the same thing as `new` and no less severe.
-fn covers(old: &ReportedFinding, new: &ReportedFinding, baseline: &Runs<'_>) -> bool {
+fn covers(old: &Finding, new: &Finding, baseline: &Runs<'_>) -> bool {
     // Without a service or a subject, only its text says what a finding is about.
     let is_identified = new.service.is_some() || !new.subject.is_empty();
     // After an update that has failed, both are changes from the last spec that has worked, and maybe different ones.
@@ -264,13 +264,13 @@ fn covers(old: &ReportedFinding, new: &ReportedFinding, baseline: &Runs<'_>) -> 
 }
 
 /// The outcome of the finding's service in each run. Empty for a finding without a service.
-fn outcomes_of<'a>(finding: &ReportedFinding, runs: &'a Runs<'_>) -> Vec<&'a ServiceOutcome> {
+fn outcomes_of<'a>(finding: &Finding, runs: &'a Runs<'_>) -> Vec<&'a ServiceOutcome> {
     let name = finding.service.as_ref().map(|service| full_name(runs, service));
     runs.outcomes.iter().filter_map(|outcome| outcome.services.get(name.as_ref()?)).collect()
 }
 
 /// True for requests that fail, or a service that is down, only while tasks are replaced.
-fn is_transient(finding: &ReportedFinding, runs: &Runs<'_>) -> bool {
+fn is_transient(finding: &Finding, runs: &Runs<'_>) -> bool {
     let recovers = |run: &&ServiceOutcome| run.end == End::Converged && !run.stays_down();
     finding.topic() == Some(Topic::Requests)
         && finding.level != Level::Note
@@ -292,7 +292,7 @@ fn downtime(run: &ServiceOutcome) -> SimDuration {
 }
 
 /// True if the settings of the change make a passing harm clearly worse than it is in every run of the baseline.
-fn is_worsened(finding: &ReportedFinding, evidence: &Evidence<'_>, baseline: &Runs<'_>) -> bool {
+fn is_worsened(finding: &Finding, evidence: &Evidence<'_>, baseline: &Runs<'_>) -> bool {
     let now = outcomes_of(finding, evidence.runs);
     let before = outcomes_of(finding, baseline);
     let Some(service) = service_of(finding, evidence).filter(|_| !before.is_empty()) else { return true };
@@ -330,7 +330,7 @@ fn changes_rollout(service: &ServicePlan, runs: &Runs<'_>) -> bool {
 }
 
 /// A sentence that compares a transient harm with the baseline.
-fn comparison_with_baseline(finding: &ReportedFinding, baseline: &Runs<'_>) -> Option<String> {
+fn comparison_with_baseline(finding: &Finding, baseline: &Runs<'_>) -> Option<String> {
     if outcomes_of(finding, baseline).iter().any(|run| run.end != End::Converged) {
         return None;
     }

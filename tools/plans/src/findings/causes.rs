@@ -1,14 +1,19 @@
 //! The causes of findings, in the terms of the stack file.
 use reports::proxy_sentence;
 use scenarios::sites::{Route, Way};
-use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::kernel::SimDuration;
-use sim_core::model::{Failure, HostId, OomKill, OomScope, ProxyProblem, PublishMode, ServiceMode, ServiceSpec, UpdateOrder, UpdateState};
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
+use sim_core::model::{
+    Failure, HostId, OomKill, OomScope, ProxyProblem, PublishMode, ServiceMode, ServiceSpec, UpdateOrder,
+    UpdateState,
+};
 
 use from_stack::inputs::assumed::proxy_name;
 use from_stack::specs::{check_always_passes, has_check};
 use from_stack::trial::exits::{UnseenKill, profiles, time_to_hang};
-use from_stack::trial::{Action, Blockage, Cause, ENTRY_CHECK, End, NodeReason, Runs, ServiceOutcome, ServicePlan, WayOutcome};
+use from_stack::trial::{
+    Action, Blockage, Cause, ENTRY_CHECK, End, NodeReason, Runs, ServiceOutcome, ServicePlan, WayOutcome,
+};
 use from_stack::words::{key, list, memory, obstacle_name, plain, span, time_spent, variable_name};
 
 /// Why docker shows no error for tasks that fail their health check.
@@ -88,12 +93,8 @@ fn of_transient_exits(outcome: &ServiceOutcome) -> Option<String> {
 pub(super) fn of_idle_program(runs: &Runs<'_>, outcome: &ServiceOutcome) -> Option<String> {
     let setup = &runs.prepared.setup;
     let image = &outcome.after.as_ref()?.task.container.image;
-    let needs: Vec<String> = setup
-        .needs_of(image)
-        .start
-        .iter()
-        .map(|start_need| plain(&start_need.need.to_string()))
-        .collect();
+    let needs: Vec<String> =
+        setup.needs_of(image).start.iter().map(|start_need| plain(&start_need.need.to_string())).collect();
     let time = profiles(setup, image).map(|profile| profile.server.listens_after).max()?;
     Some(of_hang(runs, outcome).unwrap_or_else(|| match needs.is_empty() {
         true => format!("Its program listens {} after it starts.", span(time)),

@@ -1,7 +1,7 @@
 //! What the environment, the command and the health check of a container name.
 use shell::{Call, outline_of_check};
-use sim_core::model::ContainerSpec;
 pub(super) use shell::{file_name, script_at};
+use sim_core::model::ContainerSpec;
 
 /// Words that only a shell understands.
 const OPERATORS: [&str; 7] = ["&&", "||", "|", ">", ">>", "2>&1", ">/dev/null"];

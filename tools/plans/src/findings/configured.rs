@@ -4,13 +4,13 @@ use scenarios::known_images::{self, KnownImage};
 use sim_core::model::{ContainerSpec, ServiceSpec, Setup};
 use stacks::Stack;
 
-use super::{Kind, ReportedFinding, Statement};
+use super::{Finding, Kind, Statement};
+use docker_commands::unknown::Unknown;
 use from_stack::dump::has_digest;
 use from_stack::inputs::assumed::eligible;
 use from_stack::inputs::{OwnData, Prepared, SourceView};
 use from_stack::specs::{replicas, runs_once};
 use from_stack::trial::ServiceOutcome;
-use docker_commands::unknown::Unknown;
 
 /// What the services of one stack share.
 #[derive(Clone, Copy)]
@@ -109,12 +109,7 @@ impl<'a> ConfiguredService<'a> {
     }
 
     /// A finding about this service.
-    pub(super) fn finding(
-        &self,
-        kind: &Kind,
-        text: impl Into<Statement>,
-        reasons: &[&str],
-    ) -> ReportedFinding {
+    pub(super) fn finding(&self, kind: &Kind, text: impl Into<Statement>, reasons: &[&str]) -> Finding {
         kind.finding(Some(self.name), text).because(reasons.iter().copied())
     }
 }

@@ -4,7 +4,7 @@ use sim_core::model::setup::SecondWriter;
 use sim_core::model::{DataCertainty, DataEvent};
 
 use super::kinds::{data_damaged, data_unusable, two_on_one_volume};
-use super::{Kind, Proof, ReportedFinding, Witness, how_often};
+use super::{Finding, Kind, Proof, Witness, how_often};
 use from_stack::specs::starts_first;
 use from_stack::trial::{Runs, ServiceOutcome, ServicePlan, full_name};
 
@@ -28,7 +28,7 @@ pub(super) fn has_shown(outcomes: &[&ServiceOutcome], describe_harm: DescribeHar
 }
 
 /// True for a finding about several tasks that have the same data open.
-pub(crate) fn is_overlap(finding: &ReportedFinding, runs: &Runs<'_>) -> bool {
+pub(crate) fn is_overlap(finding: &Finding, runs: &Runs<'_>) -> bool {
     let is_locked = |note: &DataNote| {
         matches!(note.fact.event, DataEvent::SecondWriter { outcome: Some(SecondWriter::Fails), .. })
     };
@@ -40,7 +40,7 @@ pub(crate) fn is_overlap(finding: &ReportedFinding, runs: &Runs<'_>) -> bool {
 }
 
 /// True for a finding about tasks that have the same data open, or may have, because of `start-first`.
-pub(crate) fn is_overlap_in_update(finding: &ReportedFinding, runs: &Runs<'_>) -> bool {
+pub(crate) fn is_overlap_in_update(finding: &Finding, runs: &Runs<'_>) -> bool {
     let name = full_name(runs, finding.service.as_deref().unwrap_or_default());
     let specs = runs.prepared.deploy.services.iter().map(|create| &create.spec);
     let mut service_specs = specs.filter(|spec| spec.annotations.name == name);
@@ -56,7 +56,7 @@ pub(super) fn first_harm(
     outcomes: &[&ServiceOutcome],
     describe_harm: DescribeHarm,
     proof: Proof,
-) -> Option<ReportedFinding> {
+) -> Option<Finding> {
     let mut harmed_runs = outcomes.iter().filter_map(|run| {
         let mut notes = run.data.iter().filter(|(note, _)| is_about_data(note));
         notes.find_map(|(note, sentence)| Some((run, describe_harm(note)?, sentence)))

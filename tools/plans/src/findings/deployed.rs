@@ -4,7 +4,7 @@ use std::ops::Deref;
 use sim_core::model::command::ServiceCreate;
 
 use super::configured::{ConfiguredService, Context};
-use super::{Evidence, ReportedFinding};
+use super::{Evidence, Finding};
 use from_stack::inputs::Prepared;
 use from_stack::specs::{existing, replicas};
 use from_stack::trial::{ServiceOutcome, ServicePlan, full_name};
@@ -41,10 +41,10 @@ pub(super) fn earlier_services(prepared: &Prepared) -> impl Iterator<Item = &Ser
 }
 
 /// Calls `find` for each service of the new files, and collects the findings.
-pub(super) fn each<F: IntoIterator<Item = ReportedFinding>>(
+pub(super) fn each<F: IntoIterator<Item = Finding>>(
     evidence: &Evidence<'_>,
     find: impl Fn(&DeployedService<'_>) -> F,
-) -> Vec<ReportedFinding> {
+) -> Vec<Finding> {
     all(evidence).iter().flat_map(find).collect()
 }
 

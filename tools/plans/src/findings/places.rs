@@ -1,14 +1,14 @@
 //! Where a service keeps its data. It follows from the settings, so that it does not depend on the node that a run chooses.
 use std::fmt;
 
-use reports::WritableMount;
 use dumps::secrets::Secret;
+use reports::WritableMount;
 use scenarios::profile::data_of;
 use sim_core::kernel::SortIndirect;
-use sim_core::model::{unix_path, ContainerSpec, ServiceSpec, Storage};
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::setup::DataBehaviour;
 use sim_core::model::spec::{Mount, MountKind};
+use sim_core::model::{ContainerSpec, ServiceSpec, Storage, unix_path};
 
 use super::commands::variable;
 use super::configured::ConfiguredService;
@@ -215,10 +215,8 @@ impl<'a> ConfiguredService<'a> {
     /// What the image of `spec` declares about its data. `None` for a job.
     pub(super) fn data_behaviour(&self, spec: &ServiceSpec) -> Option<&'a DataBehaviour> {
         let container = &spec.task.container;
-        let data_behaviour = self.context.own_data.get(container).or(self
-            .context
-            .setup
-            .data_of(&container.image));
+        let data_behaviour =
+            self.context.own_data.get(container).or(self.context.setup.data_of(&container.image));
         data_behaviour.filter(|_| !spec.mode.is_job())
     }
 

@@ -7,23 +7,25 @@ mod proxies;
 pub(crate) mod shown;
 
 use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
-use sim_core::proxy::traefik::keys::Section;
-use sim_core::proxy::traefik::labels::TraefikLabels;
 use sim_core::model::Setup;
 use sim_core::model::command::{STACK_LABEL, ServiceCreate};
+use sim_core::proxy::traefik::keys::Section;
+use sim_core::proxy::traefik::labels::TraefikLabels;
 use stacks::IgnoredNetworking;
 
 pub(crate) use self::place::LabelPlace;
 pub(crate) use self::proxies::{Proxy, Routed, in_labels};
 use crate::findings::deployed::earlier_services;
-use crate::findings::kinds::{no_route, peer_unreachable, port_exposed, proxy_network, proxy_settings, route_conflict, wrong_port};
-use crate::findings::{Evidence, Kind, Level, ReportedFinding, Statement};
-use from_stack::inputs::{Prepared, SourceView, assumed};
+use crate::findings::kinds::{
+    no_route, peer_unreachable, port_exposed, proxy_network, proxy_settings, route_conflict, wrong_port,
+};
+use crate::findings::{Evidence, Finding, Kind, Level, Statement};
 use docker_commands::unknown::Unknown;
+use from_stack::inputs::{Prepared, SourceView, assumed};
 use from_stack::words::{belongs, key, plain};
 
 /// A rule about reachability. It gets the layouts after and before the change; without a change, both are the same.
-pub(crate) type Check = fn(&Layout<'_>, &Layout<'_>) -> Vec<ReportedFinding>;
+pub(crate) type Check = fn(&Layout<'_>, &Layout<'_>) -> Vec<Finding>;
 
 /// The checks that need no change to compare with.
 pub(crate) const CHECKS: [Check; 7] = [
@@ -63,12 +65,12 @@ pub(crate) fn of_services(
     is_whole_cluster: bool,
     setup: &Setup,
     unknown: &Unknown,
-) -> Vec<ReportedFinding> {
+) -> Vec<Finding> {
     of_layout(&Layout::new(stack, services.to_vec(), is_whole_cluster, setup, unknown))
 }
 
 /// The findings of all checks for a layout that does not change.
-pub(super) fn of_layout(layout: &Layout<'_>) -> Vec<ReportedFinding> {
+pub(super) fn of_layout(layout: &Layout<'_>) -> Vec<Finding> {
     CHECKS.iter().flat_map(|check| check(layout, layout)).collect()
 }
 
@@ -111,18 +113,18 @@ pub(crate) fn routed_by_container_labels(prepared: &Prepared) -> Vec<String> {
 
 /// Runs `check` for a deployment, and adds the simulated failures that confirm its findings. Findings about services
 /// outside the files are kept only if the deployment causes them.
-pub(crate) fn in_plan(evidence: &Evidence<'_>, check: Check) -> Vec<ReportedFinding> {
+pub(crate) fn in_plan(evidence: &Evidence<'_>, check: Check) -> Vec<Finding> {
     let prepared = evidence.runs.prepared;
     let (before, after) = layouts(prepared);
-    let is_in_files = |finding: &ReportedFinding| !finding.keys.is_empty();
+    let is_in_files = |finding: &Finding| !finding.keys.is_empty();
     let mut findings = check(&after, &before);
     if !findings.iter().all(is_in_files) {
-        let identity = |finding: &ReportedFinding| (finding.service.clone(), finding.subject.clone());
+        let identity = |finding: &Finding| (finding.service.clone(), finding.subject.clone());
         let standing: SortedSet<_> = check(&before, &before).iter().map(identity).collect();
         findings.retain(|finding| is_in_files(finding) || !standing.contains(&identity(finding)));
     }
     for cut in shown::cut_off(evidence.runs) {
-        let is_about_way = |finding: &&mut ReportedFinding| {
+        let is_about_way = |finding: &&mut Finding| {
             finding.level != Level::Note
                 && finding.code != port_exposed::KIND.code
                 && cut.is_subject_of(finding)
@@ -262,7 +264,7 @@ impl<'a> Layout<'a> {
         service: &ServiceCreate,
         keys: &[&str],
         (text, remedy): (impl Into<Statement>, String),
-    ) -> ReportedFinding {
+    ) -> Finding {
         let Statement { claim, text } = text.into();
         let text = Statement { claim: plain(&claim), text: plain(&text) };
         let mut finding = kind

@@ -1,8 +1,8 @@
 //! What the kinds of findings about services that do not get all their tasks share.
 use reports::plural;
-use sim_core::record::restart_loops::RestartLoop;
 use sim_core::kernel::SortedSet;
 use sim_core::model::{ServiceMode, UpdateState};
+use sim_core::record::restart_loops::RestartLoop;
 
 use super::{causes, how_often};
 use from_stack::specs::{end_of_loop, names_node};

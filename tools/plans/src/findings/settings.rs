@@ -9,13 +9,13 @@ use sim_core::model::{ServiceSpec, Setup};
 
 use super::configured::{ConfiguredService, Context};
 use super::reach::{self, Layout};
-use super::{Evidence, ReportedFinding, deployed, kinds};
-use from_stack::inputs::{OwnData, SourceView, StackSource};
+use super::{Evidence, Finding, deployed, kinds};
 use docker_commands::unknown::Unknown;
+use from_stack::inputs::{OwnData, SourceView, StackSource};
 use from_stack::words::{grouped, key};
 
 /// A rule about the services of one stack.
-pub(super) type Rule = fn(&[ConfiguredService<'_>]) -> Vec<ReportedFinding>;
+pub(super) type Rule = fn(&[ConfiguredService<'_>]) -> Vec<Finding>;
 
 /// All rules but those about routes, networks and ports, which are [`reach::CHECKS`].
 const RULES: [Rule; 16] = [
@@ -55,7 +55,7 @@ pub(crate) struct Settings<'a> {
 impl Settings<'_> {
     /// The findings of all rules. They name services without the prefix of `stack`, which may be empty, and which does not
     /// affect their number or order.
-    pub(crate) fn findings(&self, stack: &str) -> Vec<ReportedFinding> {
+    pub(crate) fn findings(&self, stack: &str) -> Vec<Finding> {
         let sources: Vec<SourceView<'_>> =
             self.sources.iter().map(|source| source.view(self.unknown)).collect();
         let mut layout =
@@ -81,7 +81,7 @@ impl Settings<'_> {
         prefix: &str,
         services: &[&ServiceCreate],
         source: Option<SourceView<'_>>,
-    ) -> Vec<ReportedFinding> {
+    ) -> Vec<Finding> {
         let Settings { setup, unknown, known_images, dump, .. } = *self;
         let specs: Vec<ServiceSpec> = services.iter().map(|create| create.spec.clone()).collect();
         let own_data = &OwnData::of(setup, &specs, known_images);
@@ -102,7 +102,7 @@ impl Settings<'_> {
 }
 
 /// Applies one of [`RULES`] to the new files of a plan.
-pub(super) fn in_plan(evidence: &Evidence<'_>, rule: Rule) -> Vec<ReportedFinding> {
+pub(super) fn in_plan(evidence: &Evidence<'_>, rule: Rule) -> Vec<Finding> {
     let services: Vec<_> = deployed::all(evidence).into_iter().map(|service| service.configured).collect();
     rule(&services)
 }

@@ -1,23 +1,23 @@
 //! Services that a deployment leaves alone, and that cannot start. They are notes, which a plan always mentions.
-use reports::wording::obstacles::obstacle_label;
 use reports::locale::Locale;
+use reports::wording::obstacles::obstacle_label;
 use sim_core::model::obstacle::ObstacleKind;
 
 use super::deployed::{self, DeployedService};
 use super::kinds::never_converges;
-use super::{Evidence, Level, ReportedFinding, causes, rollout};
+use super::{Evidence, Finding, Level, causes, rollout};
 use from_stack::specs::has_cluster_volume;
 use from_stack::trial::{Runs, ServiceOutcome, TaskEnd};
 
 /// Adds a note for each unchanged service that has no working task before and after any run, unless a finding says why. With a
 /// dump, the diagnoses of the real cluster name such services.
-pub(crate) fn add_broken(findings: &mut Vec<ReportedFinding>, evidence: &Evidence<'_>) {
+pub(crate) fn add_broken(findings: &mut Vec<Finding>, evidence: &Evidence<'_>) {
     if evidence.runs.prepared.dump.is_some() {
         return;
     }
     for service in deployed::all(evidence) {
         let Some(note) = without_tasks(&service, evidence.runs) else { continue };
-        let explains = |finding: &ReportedFinding| {
+        let explains = |finding: &Finding| {
             finding.service == note.service && (finding.is_broken_already() || finding.code == note.code)
         };
         if !findings.iter().any(explains) {
@@ -26,7 +26,7 @@ pub(crate) fn add_broken(findings: &mut Vec<ReportedFinding>, evidence: &Evidenc
     }
 }
 
-fn without_tasks(service: &DeployedService<'_>, runs: &Runs<'_>) -> Option<ReportedFinding> {
+fn without_tasks(service: &DeployedService<'_>, runs: &Runs<'_>) -> Option<Finding> {
     let never_works =
         |run: &&ServiceOutcome| run.was_down && run.was_failing && !run.is_healthy && !run.is_unreached;
     let is_simulated = !service.runs_once() && !has_cluster_volume(service.after);

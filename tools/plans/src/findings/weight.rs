@@ -1,10 +1,10 @@
 //! Applies the rule for inherent outages to the findings of a plan.
 use super::inherent::Outage;
-use super::{Evidence, Level, ReportedFinding, Topic};
+use super::{Evidence, Finding, Level, Topic};
 use from_stack::trial::full_name;
 
 /// Marks the interruptions that come with the restart of a single replica with data. The baseline must have judged them.
-pub(crate) fn mark_inherent(findings: &mut [ReportedFinding], evidence: &Evidence<'_>) {
+pub(crate) fn mark_inherent(findings: &mut [Finding], evidence: &Evidence<'_>) {
     let runs = evidence.runs;
     for finding in findings.iter_mut().filter(|finding| finding.is_transient) {
         let service =
@@ -19,7 +19,7 @@ pub(crate) fn mark_inherent(findings: &mut [ReportedFinding], evidence: &Evidenc
 }
 
 /// Makes notes of inherent outages. This follows the search for advice, which can still shorten them.
-pub(crate) fn lower_levels(findings: &mut [ReportedFinding]) {
+pub(crate) fn lower_levels(findings: &mut [Finding]) {
     for finding in findings {
         if finding.is_inherent && finding.topic() == Some(Topic::Requests) && finding.level != Level::Note {
             finding.level = Level::Note;

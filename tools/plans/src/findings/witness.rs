@@ -1,9 +1,9 @@
 //! The run that shows a finding, and what to look at in it.
-use sim_core::record::restart_loops::RestartLoop;
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::{DataEvent, Setup, TrafficId};
+use sim_core::record::restart_loops::RestartLoop;
 
-use super::{ReportedFinding, kinds};
+use super::{Finding, kinds};
 use from_stack::specs::check_never_passes;
 use from_stack::trial::{End, Runs, ServiceOutcome, full_name};
 
@@ -42,7 +42,7 @@ impl Proof {
 }
 
 /// Gives a finding that follows from the files the first run in which it comes true, if there is one.
-pub(super) fn attach_if_missing(finding: &mut ReportedFinding, runs: &Runs<'_>) {
+pub(super) fn attach_if_missing(finding: &mut Finding, runs: &Runs<'_>) {
     let Some(name) = finding.service.as_ref().filter(|_| finding.witness.is_none()) else { return };
     let witness_in =
         |run: &ServiceOutcome| Some(Witness::of(run, proof_in(run, finding.code, &runs.prepared.setup)?));

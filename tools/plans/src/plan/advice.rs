@@ -10,21 +10,21 @@ mod files;
 mod remedy;
 mod search;
 
-use reports::locale::Locale;
+use advice::DataRisk;
 use advice::safety::{Situation, withheld};
 use advice::search::Verdict;
-use advice::DataRisk;
+use reports::locale::Locale;
 use scenarios::profile::keeps_data;
 
 pub(crate) use self::bad_release::against_bad_release;
-pub(crate) use self::files::Files;
 use self::confirm::{Confirmed, Goal};
+pub(crate) use self::files::Files;
 use self::files::{Edited, Patch, Unwritten};
 use self::remedy::{Drafter, Remedy};
 use self::search::{Found, impact, is_unmeasured};
 use super::{AppliedAdvice, FixedFiles};
 use crate::findings::data::{is_overlap, is_overlap_in_update};
-use crate::findings::{Evidence, Finding, Level, ReportedFinding, in_words, kinds};
+use crate::findings::{Evidence, Finding, Level, in_words, kinds};
 use crate::fixes::untried_repair;
 use from_stack::trial::{End, full_name};
 use from_stack::words::plain;
@@ -43,7 +43,7 @@ struct Cases {
 /// Gives advice to each finding that is not accepted, if any helps. With `is_for_files`, advice is left out unless it can be
 /// written, and the result is the files with the advice that was tried together.
 pub(crate) fn add_to(
-    findings: &mut [ReportedFinding],
+    findings: &mut [Finding],
     evidence: &Evidence<'_>,
     files: &Files<'_>,
     is_for_files: bool,
@@ -90,7 +90,7 @@ fn manual_repair(finding: &Finding, evidence: &Evidence<'_>) -> Option<String> {
 /// Adds what helps to the findings. Returns the files with the first remedies that have helped together.
 fn try_remedies(
     cases: &Cases,
-    findings: &mut [ReportedFinding],
+    findings: &mut [Finding],
     evidence: &Evidence<'_>,
     files: &Files<'_>,
     is_for_files: bool,
@@ -145,7 +145,7 @@ struct Attempt<'a> {
 
 /// Gives a finding the diff for its first piece of advice, or the reasons why there is none.
 fn add_diff(
-    finding: &mut ReportedFinding,
+    finding: &mut Finding,
     evidence: &Evidence<'_>,
     files: &Files<'_>,
     remedy: &Remedy,
@@ -182,11 +182,10 @@ fn explain_side_effect(remedy: &Remedy, goal: Goal<'_>, side_effect: &str) -> St
 impl Cases {
     /// Chooses at most one finding for each service. A task without a node comes first, since it is the cause of any
     /// outage. Requests are not saved for a service whose tasks share data.
-    fn of(findings: &[ReportedFinding], evidence: &Evidence<'_>) -> Self {
+    fn of(findings: &[Finding], evidence: &Evidence<'_>) -> Self {
         let runs = evidence.runs;
         let mut cases = Cases::default();
-        let overlaps: Vec<&ReportedFinding> =
-            findings.iter().filter(|finding| is_overlap(finding, runs)).collect();
+        let overlaps: Vec<&Finding> = findings.iter().filter(|finding| is_overlap(finding, runs)).collect();
         for (index, finding) in findings.iter().enumerate() {
             let Some(name) = finding.service.as_deref() else { continue };
             let service = full_name(runs, name);
@@ -265,7 +264,7 @@ fn explain_missing_diff(files: &Files<'_>, unwritten: Option<Unwritten>, remedy:
 }
 
 /// If no remedy saves all requests of a service, says why the usual ones are missing.
-fn explain_missing_advice(finding: &mut ReportedFinding, evidence: &Evidence<'_>) {
+fn explain_missing_advice(finding: &mut Finding, evidence: &Evidence<'_>) {
     let runs = evidence.runs;
     let Some(name) = finding.service.clone() else { return };
     let service = full_name(runs, &name);

@@ -2,10 +2,10 @@
 use scenarios::budget::Meter;
 use stacks::StackFile;
 
-use from_stack::error::PlanError;
 use crate::findings::{Setting, in_words};
-use from_stack::inputs::Question;
 use crate::plan::{PlanOptions, metered_plan};
+use from_stack::error::PlanError;
+use from_stack::inputs::Question;
 use from_stack::words::plain;
 
 /// The most plans of one fix. Advice can uncover a finding that further advice helps against.
@@ -13,7 +13,6 @@ const ROUNDS_MAX: usize = 4;
 
 /// The files of a stack with advice in them.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct FixedFiles {
     /// All files of the question in their order, edited or not.
     pub files: Vec<StackFile>,
@@ -25,7 +24,6 @@ pub struct FixedFiles {
 
 /// Settings that were written for a service.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct AppliedAdvice {
     /// The service, as the files name it.
     pub service: String,

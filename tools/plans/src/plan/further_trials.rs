@@ -2,9 +2,9 @@
 use std::sync::Arc;
 
 use super::PlanOptions;
-use from_stack::assumption::Assumption;
 use crate::findings::kinds::{image_of_client, path_of_client};
-use crate::findings::{Evidence, Level, ReportedFinding, Topic};
+use crate::findings::{Evidence, Finding, Level, Topic};
+use from_stack::assumption::Assumption;
 use from_stack::inputs::assumed::{self, NodeSize};
 use from_stack::inputs::stated::ClusterFlags;
 use from_stack::inputs::{Inputs, Question};
@@ -16,12 +16,12 @@ use scenarios::budget::Meter;
 pub(crate) const SINGLE_NODE: &str = "single-node";
 
 /// Adds the result of a trial to the findings about what only the deploying node has. A dump does not show which node that is.
-pub(super) fn add_deploying_node(findings: &mut [ReportedFinding], runs: &Runs<'_>) {
+pub(super) fn add_deploying_node(findings: &mut [Finding], runs: &Runs<'_>) {
     let prepared = runs.prepared;
-    let is_meant = |finding: &&mut ReportedFinding| {
+    let is_meant = |finding: &&mut Finding| {
         [image_of_client::KIND.code, path_of_client::KIND.code].contains(&finding.code)
     };
-    let meant: Vec<&mut ReportedFinding> = findings.iter_mut().filter(is_meant).collect();
+    let meant: Vec<&mut Finding> = findings.iter_mut().filter(is_meant).collect();
     if meant.is_empty() || prepared.dump.is_some() {
         return;
     }
@@ -39,14 +39,13 @@ pub(super) fn on_single_node(
     question: &Question<'_>,
     options: &PlanOptions,
     evidence: &Evidence<'_>,
-    findings: &[ReportedFinding],
+    findings: &[Finding],
 ) -> Option<Assumption> {
     let planned = evidence.runs;
     // One run does not show that a passing loss of requests is gone.
-    let is_open = |finding: &&ReportedFinding| {
-        finding.level != Level::Note && !finding.is_accepted && !finding.is_transient
-    };
-    let open: Vec<&ReportedFinding> = findings.iter().filter(is_open).collect();
+    let is_open =
+        |finding: &&Finding| finding.level != Level::Note && !finding.is_accepted && !finding.is_transient;
+    let open: Vec<&Finding> = findings.iter().filter(is_open).collect();
     if open.is_empty() || planned.prepared.dump.is_some() || !planned.prepared.stated.is_silent() {
         return None;
     }
@@ -63,20 +62,20 @@ pub(super) fn on_single_node(
     }
     let services = runs.services();
     let remaining = Evidence { runs: &runs, services: &services, ..*evidence }.findings();
-    let remains = |finding: &ReportedFinding| {
-        let is_of_service = |other: &&ReportedFinding| {
+    let remains = |finding: &Finding| {
+        let is_of_service = |other: &&Finding| {
             other.service == finding.service
                 || other.service.iter().any(|name| finding.other_services.contains(name))
         };
         // The same mistake can harm data in another way there.
         let is_of_data =
-            |finding: &ReportedFinding| finding.topic() == Some(Topic::Data) && finding.level != Level::Note;
+            |finding: &Finding| finding.topic() == Some(Topic::Data) && finding.level != Level::Note;
         remaining
             .iter()
             .filter(is_of_service)
             .any(|other| other.code == finding.code || is_of_data(other) && is_of_data(finding))
     };
-    let label = |finding: &ReportedFinding| match &finding.service {
+    let label = |finding: &Finding| match &finding.service {
         Some(service) => format!("{} ({})", finding.code, plain(service)),
         None => finding.code.to_owned(),
     };

@@ -5,16 +5,16 @@ use dumps::Dump;
 use dumps::errors::ErrorClass;
 use scenarios::budget::Meter;
 use scenarios::sites::calls;
-use sim_core::model::initial_state::{FailureEnd, FailureScope, TaskFailure, TaskFlag};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::ServiceCreate;
+use sim_core::model::initial_state::{FailureEnd, FailureScope, TaskFailure, TaskFlag};
 use sim_core::model::setup::ExistingService;
 use sim_core::model::{ObjectId, ServiceSpec, TaskState};
 
 use crate::doctor::{Checkup, Diagnosis, Topic};
-use from_stack::fields::differences;
 use crate::findings::versions::{is_downgrade, refuses_data};
-use crate::findings::{self, Level, ReportedFinding, kinds};
+use crate::findings::{self, Finding, Level, kinds};
+use from_stack::fields::differences;
 use from_stack::inputs::Prepared;
 use from_stack::inputs::assumed::eligible;
 use from_stack::specs::{existing, replicas};
@@ -173,7 +173,7 @@ fn outcomes_of<'a>(diagnosis: &'a Diagnosis, runs: &'a Runs<'_>) -> Vec<&'a Serv
 }
 
 /// Judges whether the deployment repairs each diagnosis that concerns the stack, the swarm or its nodes.
-pub(super) fn judge(diagnoses: Vec<Diagnosis>, findings: &[ReportedFinding], runs: &Runs<'_>) -> Vec<Broken> {
+pub(super) fn judge(diagnoses: Vec<Diagnosis>, findings: &[Finding], runs: &Runs<'_>) -> Vec<Broken> {
     let is_relevant = |diagnosis: &Diagnosis| {
         let is_of_stack = diagnosis.services.iter().any(|name| runs.of(name).next().is_some());
         is_of_stack || matches!(diagnosis.topic, Topic::Swarm | Topic::Nodes)
@@ -185,10 +185,10 @@ pub(super) fn judge(diagnoses: Vec<Diagnosis>, findings: &[ReportedFinding], run
         .collect()
 }
 
-fn judge_diagnosis(diagnosis: Diagnosis, findings: &[ReportedFinding], runs: &Runs<'_>) -> Broken {
+fn judge_diagnosis(diagnosis: Diagnosis, findings: &[Finding], runs: &Runs<'_>) -> Broken {
     let outcomes = outcomes_of(&diagnosis, runs);
     let is_diagnosed = |name: &str| diagnosis.services.contains(&full_name(runs, name));
-    let related: Vec<&ReportedFinding> =
+    let related: Vec<&Finding> =
         findings.iter().filter(|finding| finding.service.as_deref().is_some_and(is_diagnosed)).collect();
     let is_repaired = is_repaired(&diagnosis, &outcomes, &related);
 
@@ -216,11 +216,7 @@ fn judge_diagnosis(diagnosis: Diagnosis, findings: &[ReportedFinding], runs: &Ru
 
 /// True if the services of a diagnosis run again in all `outcomes`. None if that shows no repair: they are all stopped,
 /// the diagnosis is about data, or their `findings` say that they run without their data.
-fn is_repaired(
-    diagnosis: &Diagnosis,
-    outcomes: &[&ServiceOutcome],
-    findings: &[&ReportedFinding],
-) -> Option<bool> {
+fn is_repaired(diagnosis: &Diagnosis, outcomes: &[&ServiceOutcome], findings: &[&Finding]) -> Option<bool> {
     let is_stopped =
         |run: &&ServiceOutcome| run.after.as_deref().is_none_or(|spec| replicas(spec) == Some(0));
     if outcomes.iter().all(is_stopped) || diagnosis.topic == Topic::Data {

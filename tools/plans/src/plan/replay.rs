@@ -3,23 +3,23 @@
 //! It has no values that may be secret, and so may differ from that run. It is therefore run itself before it is given.
 use std::fmt::Write;
 
-use scenarios::cluster::secs;
-use dumps::objects::node_names;
+use docker_api::Node;
 use dumps::Dump;
-use scenarios::edit::yaml;
+use dumps::objects::node_names;
 use scenarios::budget::Meter;
+use scenarios::cluster::secs;
+use scenarios::edit::yaml;
 use scenarios::known_images::ImagesFile;
 use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Map, Value, json};
-use sim_core::model::setup::by_image::{has_image_key, image_key};
 use sim_core::kernel::{SimTime, SortedSet};
-use sim_core::model::{ObjectId, DockerCommand, ServiceSpec, Setup, TrafficId};
 use sim_core::model::command::{StackCommand, StackDeploy};
+use sim_core::model::setup::by_image::{has_image_key, image_key};
 use sim_core::model::setup::{Load, Origin, Stimulus, Ties, image_name};
-use docker_api::Node;
+use sim_core::model::{DockerCommand, ObjectId, ServiceSpec, Setup, TrafficId};
 
-use crate::findings::{Proof, ReportedFinding, ScenarioFile, Witness};
+use crate::findings::{Finding, Proof, ScenarioFile, Witness};
 use from_stack::inputs::assumed::dump::{add_proxies, complete, proxy_images};
 use from_stack::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
 use from_stack::inputs::{Prepared, checks, required, stack_name};
@@ -34,17 +34,16 @@ const SCENARIOS_MAX: usize = 20;
 const SEEDS_MAX: u64 = 10;
 
 /// Gives a scenario to each finding that a run shows.
-pub(super) fn add_to(findings: &mut [ReportedFinding], runs: &Runs<'_>, images: Option<&ImagesFile>) {
+pub(super) fn add_to(findings: &mut [Finding], runs: &Runs<'_>, images: Option<&ImagesFile>) {
     let shown: Vec<_> =
         findings.iter_mut().filter(|finding| finding.witness.is_some()).take(SCENARIOS_MAX).collect();
     let seeds = Vec::from_iter(shown.iter().filter_map(|finding| finding.seed()).collect::<SortedSet<u64>>());
     let outcomes =
         runs.all(seeds.iter().map(|seed| Trial { keeps_story: true, ..runs.trial(*seed) }).collect());
     let prepared = runs.prepared;
-    let service_of =
-        |finding: &ReportedFinding| full_name(runs, finding.service.as_deref().unwrap_or_default());
+    let service_of = |finding: &Finding| full_name(runs, finding.service.as_deref().unwrap_or_default());
     let cases = (1..).zip(shown).map(|(number, finding)| (number, service_of(finding), finding)).collect();
-    in_parallel(cases, Meter::SILENT, |(number, service, finding): (usize, String, &mut ReportedFinding)| {
+    in_parallel(cases, Meter::SILENT, |(number, service, finding): (usize, String, &mut Finding)| {
         let Some(witness) = finding.witness else { return };
         let outcome = &outcomes[seeds.partition_point(|seed| *seed < witness.seed)];
         let stack: String = stack_name(&prepared.deploy.stack).chars().take(32).collect();

@@ -1,26 +1,45 @@
-//! A plan together with what [`Plan`] has no field for, and the plans of several stacks.
+//! The plan of a stack, and the plans of several stacks.
 use docker_commands::suggest::closest;
 use reports::locale::Locale;
 use scenarios::sites::SiteList;
 use sim_core::kernel::{SortedMap, SortedSet};
 
+use crate::findings::accept::Acceptance;
+use crate::findings::{Finding, Level, ScenarioFile, Setting, Topic, summarize_settings};
+use crate::plan::{FixedFiles, Verdict};
 use from_stack::assumption::Assumption;
 use from_stack::error::PlanError;
-use crate::findings::accept::Acceptance;
-use crate::findings::{Level, ReportedFinding, ScenarioFile, Setting, Topic, summarize_settings};
+use from_stack::inputs::Basis;
 use from_stack::inputs::shown::{UNKNOWN, listing};
-use crate::plan::{FixedFiles, Plan, Verdict};
-use from_stack::trial::{Downtime, Action, Ending, ServicePlan, WhatIf};
+use from_stack::trial::{Action, Downtime, Ending, NodeMemory, ServicePlan, WhatIf};
 use from_stack::words::{list, plain};
+use sim_core::kernel::SimTime;
 
-/// The answer of [`plan_report`](crate::plan_report). All formats are printed from it.
+/// What a deployment will do. All formats are printed from it.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
-pub struct PlanReport {
-    /// What the deployment will do.
-    pub plan: Plan,
-    /// The findings of the plan, in the same order.
-    pub findings: Vec<ReportedFinding>,
+pub struct Plan {
+    /// The name of the stack.
+    pub stack: String,
+    /// True if the cluster does not have it yet.
+    pub is_new: bool,
+    /// Its services by name, those that the files no longer have included.
+    pub services: Vec<ServicePlan>,
+    /// The number of networks that are created.
+    pub new_networks: u64,
+    /// Keys of the files that docker ignores: `services.api.depends_on`.
+    pub ignored_keys: Vec<String>,
+    /// What the deployment does to the users of the services, the worst first.
+    pub findings: Vec<Finding>,
+    /// What happens if something else goes wrong.
+    pub what_if: Vec<WhatIf>,
+    /// What happens second by second in one of the runs.
+    pub story: String,
+    /// When the deployment begins in this story.
+    pub begins: SimTime,
+    /// The memory of the nodes in this run.
+    pub memory: Vec<NodeMemory>,
+    /// Its inputs and assumptions.
+    pub basis: Basis,
     /// The images of the stack that were described by [known images](scenarios::known_images).
     pub known_images: Vec<String>,
     /// What is wrong before the deployment.
@@ -32,10 +51,8 @@ pub struct PlanReport {
     /// The downtime of each service in the runs.
     pub(crate) downtimes: SortedMap<String, Downtime>,
     /// False if `--fix` cannot edit the files, or has just done so.
-    #[doc(hidden)]
     pub offers_fix: bool,
     /// The lowest level at which a pre-existing finding gives the exit code 1, if any does.
-    #[doc(hidden)]
     pub fails_from: Option<Level>,
     /// The sites of the new files. None if nothing was simulated.
     pub(crate) sites: Option<SiteList>,
@@ -62,15 +79,20 @@ pub struct PlanReport {
     pub(crate) assumed_times: SortedSet<String>,
 }
 
-impl PlanReport {
-    /// The report of a plan about which nothing else is known. All its findings are new.
-    pub(crate) fn of(plan: Plan) -> Self {
-        let assumed = plan
-            .services
-            .iter()
-            .filter(|service| plan.basis.assumes_pull && service.new + service.replaced > 0);
-        PlanReport {
-            findings: plan.findings.iter().cloned().map(ReportedFinding::from).collect(),
+impl Plan {
+    /// The plan of a stack for which nothing was simulated.
+    pub(crate) fn empty(stack: String, basis: Basis) -> Self {
+        Plan {
+            stack,
+            is_new: false,
+            services: Vec::new(),
+            new_networks: 0,
+            ignored_keys: Vec::new(),
+            findings: Vec::new(),
+            what_if: Vec::new(),
+            story: String::new(),
+            begins: SimTime::ZERO,
+            memory: Vec::new(),
             known_images: Vec::new(),
             fixed: None,
             endings: SortedMap::new(),
@@ -80,18 +102,37 @@ impl PlanReport {
             fails_from: None,
             sites: None,
             story_seed: None,
-            knows_nodes: plan.basis.cluster.is_some(),
+            knows_nodes: basis.cluster.is_some(),
             refuses_edit: false,
             broken: Vec::new(),
             intended: Vec::new(),
             skipped_services: Vec::new(),
-            what_if_endings: plan.what_if.iter().map(WhatIf::ending).collect(),
+            what_if_endings: Vec::new(),
             against_bad_release: SortedMap::new(),
             assumptions: Vec::new(),
             requested: None,
-            assumed_times: assumed.map(|service| service.name.clone()).collect(),
-            plan,
+            assumed_times: SortedSet::new(),
+            basis,
         }
+    }
+
+    /// The plan in one word. What the files accept does not count.
+    #[must_use]
+    pub fn verdict(&self) -> Verdict {
+        let levels = self.findings.iter().filter(|finding| !finding.is_accepted).map(|finding| finding.level);
+        match levels.max() {
+            Some(Level::Problem) => Verdict::Problem,
+            Some(Level::Warning) => Verdict::Warning,
+            Some(Level::Note) | None if self.changes() => Verdict::Fine,
+            Some(Level::Note) | None => Verdict::Unchanged,
+        }
+    }
+
+    /// True if the deployment creates, updates or removes a service, or creates a network. Configs and secrets alone do not
+    /// count, nor does a service that the files no longer have but that keeps running.
+    #[must_use]
+    pub fn changes(&self) -> bool {
+        self.new_networks > 0 || !self.services.iter().all(ServicePlan::stays)
     }
 
     /// True if the change brings about a problem that is not accepted.
@@ -101,10 +142,9 @@ impl PlanReport {
     }
 
     /// The advice that [`fix`](crate::fix) does not write, a line with the reason for each service.
-    #[doc(hidden)]
     #[must_use]
     pub fn unwritten_advice(&self) -> Vec<String> {
-        let line = |finding: &ReportedFinding| {
+        let line = |finding: &Finding| {
             Some(format!(
                 "{}: {} ({})",
                 plain(finding.service.as_ref()?),
@@ -116,10 +156,10 @@ impl PlanReport {
                 finding.unwritten?
             ))
         };
-        let unclear = |finding: &ReportedFinding| {
+        let unclear = |finding: &Finding| {
             let (service, why) =
                 finding.service.as_ref().zip(finding.withheld.as_ref().filter(|why| why.is_unclear))?;
-            let clue = why.clue.clause("it", &self.plan.stack, Locale::ENGLISH);
+            let clue = why.clue.clause("it", &self.stack, Locale::ENGLISH);
             Some(format!(
                 "{}: start-first or a second replica (it is unclear whether two tasks may run at once: {clue})",
                 plain(service)
@@ -129,24 +169,23 @@ impl PlanReport {
     }
 
     /// The scenarios of its findings, if they were asked for.
-    #[doc(hidden)]
     pub fn scenarios(&self) -> impl Iterator<Item = &ScenarioFile> {
         self.findings.iter().filter_map(|finding| finding.scenario.as_ref())
     }
 
     /// The findings that a plan leads with and that are not accepted, the worst first.
-    pub(crate) fn news(&self) -> impl Iterator<Item = &ReportedFinding> {
+    pub(crate) fn news(&self) -> impl Iterator<Item = &Finding> {
         self.findings.iter().filter(|finding| is_news(finding) && !finding.is_accepted)
     }
 
     /// The pre-existing findings that are not accepted, the worst first.
-    pub(crate) fn standing(&self) -> impl Iterator<Item = &ReportedFinding> {
+    pub(crate) fn standing(&self) -> impl Iterator<Item = &Finding> {
         self.findings.iter().filter(|finding| !is_news(finding) && !finding.is_accepted)
     }
 
     /// The pre-existing findings that decide the exit code. Empty if a new finding does.
-    pub(crate) fn decisive(&self) -> Vec<&ReportedFinding> {
-        let fails = |finding: &&ReportedFinding| self.fails_from.is_some_and(|level| finding.level >= level);
+    pub(crate) fn decisive(&self) -> Vec<&Finding> {
+        let fails = |finding: &&Finding| self.fails_from.is_some_and(|level| finding.level >= level);
         if self.news().any(|finding| fails(&finding)) {
             return Vec::new();
         }
@@ -155,7 +194,7 @@ impl PlanReport {
 
     /// True if anything changes, docker refuses the stack, or there is a new finding.
     pub(crate) fn has_news(&self) -> bool {
-        self.plan.changes()
+        self.changes()
             || self.is_refused()
             || self.broken.iter().any(|problem| problem.is_repaired.is_some())
             || self.news().next().is_some()
@@ -163,7 +202,7 @@ impl PlanReport {
 
     /// The services that change. If docker refuses the files, the services that they would change.
     pub(crate) fn changed_services(&self) -> Vec<&ServicePlan> {
-        let all = if self.intended.is_empty() { &self.plan.services } else { &self.intended };
+        let all = if self.intended.is_empty() { &self.services } else { &self.intended };
         all.iter().filter(|service| service.action != Action::None).collect()
     }
 
@@ -173,13 +212,13 @@ impl PlanReport {
     }
 
     pub(crate) fn service(&self, name: Option<&str>) -> Option<&ServicePlan> {
-        self.plan.services.iter().find(|service| Some(service.name.as_str()) == name)
+        self.services.iter().find(|service| Some(service.name.as_str()) == name)
     }
 
     /// True if the runs have sent requests to a service.
     pub(crate) fn was_sent_requests(&self, service: Option<&str>) -> bool {
         let has_counted =
-            |finding: &ReportedFinding| finding.service.as_deref() == service && finding.requests.is_some();
+            |finding: &Finding| finding.service.as_deref() == service && finding.requests.is_some();
         match &self.requested {
             Some(requested) => service.is_some_and(|service| requested.contains(service)),
             None => self.findings.iter().any(has_counted),
@@ -187,7 +226,7 @@ impl PlanReport {
     }
 
     /// True if the length of a passing harm depends on times that no input gives.
-    pub(crate) fn rests_on_assumed_times(&self, finding: &ReportedFinding) -> bool {
+    pub(crate) fn rests_on_assumed_times(&self, finding: &Finding) -> bool {
         if !finding.is_transient {
             return false;
         }
@@ -200,50 +239,48 @@ impl PlanReport {
 }
 
 /// True if all problems are pre-existing or accepted. Only then does a plan go on to what a bad release would do.
-pub(crate) fn is_calm(findings: &[ReportedFinding]) -> bool {
+pub(crate) fn is_calm(findings: &[Finding]) -> bool {
     !findings
         .iter()
         .any(|finding| is_news(finding) && !finding.is_accepted && finding.level == Level::Problem)
 }
 
 /// True for a finding that is printed in full.
-fn is_news(finding: &ReportedFinding) -> bool {
+fn is_news(finding: &Finding) -> bool {
     finding.is_new || finding.topic() == Some(Topic::Refusal)
 }
 
 /// The plans of several stacks, which are printed together. A single one is printed as it is alone.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct PlanSet {
     /// A report for each stack.
-    pub reports: Vec<PlanReport>,
+    pub reports: Vec<Plan>,
 }
 
 impl PlanSet {
     /// The set of these reports.
     #[must_use]
-    pub fn new(reports: Vec<PlanReport>) -> Self {
+    pub fn new(reports: Vec<Plan>) -> Self {
         PlanSet { reports }
     }
 
     /// The worst verdict of its plans.
     #[must_use]
     pub fn verdict(&self) -> Verdict {
-        self.reports.iter().map(|report| report.plan.verdict()).max().unwrap_or(Verdict::Unchanged)
+        self.reports.iter().map(|report| report.verdict()).max().unwrap_or(Verdict::Unchanged)
     }
 
     /// True if any stack has a new problem.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_new_problem(&self) -> bool {
-        self.reports.iter().any(PlanReport::has_new_problem)
+        self.reports.iter().any(Plan::has_new_problem)
     }
 
     /// True if any stack creates, updates or removes a service, or creates a network. Configs and secrets alone do not
     /// count, nor does a service that the files no longer have but that keeps running.
     #[must_use]
     pub fn changes(&self) -> bool {
-        self.reports.iter().any(|report| report.plan.changes())
+        self.reports.iter().any(|report| report.changes())
     }
 
     /// Checks that each service that is named belongs to one of the stacks. A refused file may have any service.
@@ -251,13 +288,13 @@ impl PlanSet {
     /// # Errors
     /// If none of them has it.
     pub fn check_services(&self, accepted: &[Acceptance]) -> Result<(), PlanError> {
-        let services = self.reports.iter().flat_map(|report| &report.plan.services);
+        let services = self.reports.iter().flat_map(|report| &report.services);
         let skipped = self.reports.iter().flat_map(|report| &report.skipped_services);
         let known: Vec<&str> =
             services.map(|service| &service.name).chain(skipped).map(String::as_str).collect();
         let mut named = accepted.iter().filter_map(|kind| kind.service.as_deref());
         match named.find(|service| !known.contains(service)) {
-            Some(unknown) if !self.reports.iter().any(PlanReport::is_refused) => Err(PlanError::Refused {
+            Some(unknown) if !self.reports.iter().any(Plan::is_refused) => Err(PlanError::Refused {
                 problem: format!("there is no service `{}` to accept findings of", plain(unknown)),
                 help: match closest(unknown, &known) {
                     Some(name) => format!("did you mean `{name}`?"),
@@ -270,13 +307,13 @@ impl PlanSet {
 }
 
 /// The assumptions of several plans, with one line for all that is unknown in them.
-pub(crate) fn merged(reports: &[&PlanReport]) -> Vec<Assumption> {
+pub(crate) fn merged(reports: &[&Plan]) -> Vec<Assumption> {
     let mut all: Vec<Assumption> = reports.iter().flat_map(|report| report.assumptions.clone()).collect();
     let lines = || all.iter().filter(|assumption| assumption.code == UNKNOWN);
     let subjects: SortedSet<String> = lines().flat_map(|line| line.subjects.clone()).collect();
     if lines().count() > 1 && !subjects.is_empty() {
         let subjects: Vec<String> = subjects.into_iter().collect();
-        let has_before = reports.iter().any(|report| !report.plan.is_new);
+        let has_before = reports.iter().any(|report| !report.is_new);
         let text = format!("{}.", listing(&subjects, subjects.len(), has_before));
         all.retain(|assumption| assumption.code != UNKNOWN);
         all.insert(0, Assumption { code: UNKNOWN, subjects, text });

@@ -1,28 +1,25 @@
 //! Puts the files' own words into a report, in place of the placeholders for unknown values.
-use super::PlanReport;
-use from_stack::fields::{Change, Field};
+use super::Plan;
 use crate::findings::Finding;
-use from_stack::trial::ServicePlan;
 use docker_commands::unknown::{Unknown, UnknownSetting};
+use from_stack::fields::{Change, Field};
+use from_stack::trial::ServicePlan;
 
 /// Replaces all placeholders in a report.
-pub(super) fn restore(report: &mut PlanReport, unknown: &Unknown) {
+pub(super) fn restore(report: &mut Plan, unknown: &Unknown) {
     if unknown.is_empty() {
         return;
     }
     let show = |text: &mut String| *text = unknown.show(text);
-    let plan = &mut report.plan;
-    plan.services
-        .iter_mut()
-        .chain(&mut report.intended)
-        .for_each(|service| restore_service(service, unknown));
-    let reported = report.findings.iter_mut().map(|reported| &mut reported.finding);
-    plan.findings.iter_mut().chain(reported).for_each(|finding| restore_finding(finding, unknown));
+    for service in report.services.iter_mut().chain(&mut report.intended) {
+        restore_service(service, unknown);
+    }
+    report.findings.iter_mut().for_each(|finding| restore_finding(finding, unknown));
     report.findings.iter_mut().for_each(|finding| show(&mut finding.claim));
     report.findings.iter_mut().filter_map(|finding| finding.at.as_mut()).for_each(|at| show(&mut at.excerpt));
-    plan.what_if.iter_mut().for_each(|case| show(&mut case.text));
-    plan.memory.iter_mut().for_each(|node| show(&mut node.node));
-    show(&mut plan.story);
+    report.what_if.iter_mut().for_each(|case| show(&mut case.text));
+    report.memory.iter_mut().for_each(|node| show(&mut node.node));
+    show(&mut report.story);
     report.sites.iter_mut().flat_map(|list| &mut list.sites).for_each(|site| show(&mut site.name));
     report.known_images.iter_mut().for_each(show);
     for assumption in &mut report.assumptions {

@@ -1,23 +1,22 @@
 //! The plans that need no runs: the client refuses the files, or they have not changed. Also what no run has compared.
-use sim_core::kernel::SimTime;
 use sim_core::model::command::StackDeploy;
 use stacks::{Client, ErrorKind, StackError};
 
-use super::{Plan, PlanReport};
-use from_stack::assumption::Assumption;
-use crate::findings::ReportedFinding;
+use super::Plan;
+use crate::findings::Finding;
 use crate::findings::kinds::refused;
+use docker_commands::unknown::Missing;
+use from_stack::assumption::Assumption;
 use from_stack::inputs::refusal::message;
 use from_stack::inputs::{Basis, Inputs, Prepared, Question, Target, has_same_refusal, shown};
 use from_stack::trial::Ending;
-use docker_commands::unknown::Missing;
 use from_stack::words::{key, list, plain};
 
 /// The code of the assumption that lists the files whose old version is unknown.
 const UNCOMPARED: &str = "uncompared-files";
 
 /// The answer for new files that the client refuses. Nothing is simulated.
-pub(super) fn of_refusal(question: &Question<'_>, inputs: &Inputs, error: &StackError) -> PlanReport {
+pub(super) fn of_refusal(question: &Question<'_>, inputs: &Inputs, error: &StackError) -> Plan {
     let name = question.stack.map_or_else(|| question.folder_name(), str::to_owned);
     let mut finding = finding(error, question.client);
     if has_same_refusal(&name, [question.files, question.was], question.client, inputs) {
@@ -27,13 +26,12 @@ pub(super) fn of_refusal(question: &Question<'_>, inputs: &Inputs, error: &Stack
             .push("It refuses the old files for the same reason, so nothing was compared.".to_owned());
     }
     let mut report = empty_report(question, name);
-    report.plan.findings.push(finding.finding.clone());
     report.findings.push(finding);
     report
 }
 
 /// The answer for a stack whose files are the same on both sides, if that needs no runs.
-pub(super) fn unchanged(question: &Question<'_>, inputs: &Inputs, prepared: &Prepared) -> Option<PlanReport> {
+pub(super) fn unchanged(question: &Question<'_>, inputs: &Inputs, prepared: &Prepared) -> Option<Plan> {
     let was = prepared.was.as_ref().filter(|_| inputs.skips_unchanged)?;
     let has_same_text =
         question.files.iter().map(|file| &file.contents).eq(question.was.iter().map(|file| &file.contents));
@@ -41,16 +39,15 @@ pub(super) fn unchanged(question: &Question<'_>, inputs: &Inputs, prepared: &Pre
         has_same_text && StackDeploy { prune: prepared.deploy.prune, ..was.clone() } == prepared.deploy;
     let names = was.services.iter().map(|create| key(&was.stack, &create.spec.annotations.name).to_owned());
     let lacks_file = prepared.unknown.all().iter().any(|missing| matches!(missing, Missing::File(_)));
-    is_same.then(|| PlanReport {
+    is_same.then(|| Plan {
         assumptions: shown::summary(&prepared.unknown, true).filter(|_| lacks_file).into_iter().collect(),
         skipped_services: names.collect(),
         ..empty_report(question, was.stack.clone())
     })
 }
 
-impl PlanReport {
+impl Plan {
     /// Names the files whose old version is unknown, and the stack files that only the old side has.
-    #[doc(hidden)]
     pub fn add_uncompared(&mut self, unknown: &[String], deleted: &[String]) {
         if !unknown.is_empty() {
             let subjects: Vec<String> = unknown.iter().map(|name| plain(name)).collect();
@@ -69,7 +66,6 @@ impl PlanReport {
     }
 
     /// True if nothing changes and no finding is new. Of refused files, only the text can be compared.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_uneventful(&self, has_same_text: bool) -> bool {
         // A job runs again with any deployment.
@@ -78,7 +74,7 @@ impl PlanReport {
                 || service.fields.is_empty() && self.endings.get(&service.name) == Some(&Ending::RunsAgain)
         };
         let only_runs_jobs =
-            self.plan.changes() && self.plan.services.iter().all(is_same) && self.news().next().is_none();
+            self.changes() && self.services.iter().all(is_same) && self.news().next().is_none();
         if self.is_refused() || only_runs_jobs {
             has_same_text && !self.has_new_problem()
         } else {
@@ -87,30 +83,18 @@ impl PlanReport {
     }
 }
 
-fn empty_report(question: &Question<'_>, stack: String) -> PlanReport {
+fn empty_report(question: &Question<'_>, stack: String) -> Plan {
     let mut basis =
         Basis { has_older_files: !question.was.is_empty(), has_requests: true, ..Basis::default() };
     match question.cluster {
         Target::Dump { name, .. } => basis.cluster = Some(name.to_owned()),
         Target::Nodes { managers, workers } => basis.nodes = (managers.into(), workers.into()),
     }
-    PlanReport::of(Plan {
-        stack,
-        is_new: false,
-        services: Vec::new(),
-        new_networks: 0,
-        ignored_keys: Vec::new(),
-        findings: Vec::new(),
-        what_if: Vec::new(),
-        story: String::new(),
-        begins: SimTime::ZERO,
-        memory: Vec::new(),
-        basis,
-    })
+    Plan::empty(stack, basis)
 }
 
 /// The finding about new files that the client refuses.
-fn finding(error: &StackError, client: &Client<'_>) -> ReportedFinding {
+fn finding(error: &StackError, client: &Client<'_>) -> Finding {
     let file = error.at.as_ref().map_or("the files".to_owned(), |at| plain(&at.file));
     let mut finding =
         refused::KIND.finding(None, format!("Docker refuses {file}: {}.", message(error, client)));

@@ -1,8 +1,8 @@
 //! An audit as a document: a ranking of its risks, what is fine, and what it rests on.
 mod json;
 
-use reports::wording::sites::SITES_MAX;
 use reports::locale::Locale;
+use reports::wording::sites::SITES_MAX;
 use reports::{Tone, counted};
 use sim_core::kernel::{SortIndirect, SortedSet};
 
@@ -10,7 +10,7 @@ use crate::audit::{Audit, Inherent, Risk, SingleNode};
 use crate::findings::kinds::{image_of_client, path_of_client};
 use crate::findings::{Level, risks};
 use from_stack::words::{Names, full_list, grouped, plain};
-use reports::document::{terminal, Block, Document, Entry, Language, Span};
+use reports::document::{Block, Document, Entry, Finding, Fix, Language, Span, terminal};
 use reports::wording::sites::site_sentences;
 
 /// The lines of one screen.
@@ -101,7 +101,7 @@ pub(super) fn document(audit: &Audit, medium: Medium<'_>) -> Document {
         blocks.extend([Block::Gap].into_iter().chain(title).chain([profiles(audit), Block::Gap]));
     }
     blocks.extend((!footnote.is_empty()).then_some(Block::Footnote(footnote)));
-    Document { name: "audit".to_owned(), blocks }
+    Document::new("audit".to_owned(), blocks)
 }
 
 /// The model of the sites, in sentences.
@@ -307,9 +307,9 @@ pub(super) fn screen(audit: &Audit) -> Document {
 
 fn entry(audit: &Audit, risk: &Risk, index: usize, medium: Medium<'_>) -> Entry {
     let fix = match &risk.fix {
-        Some(fix) => Block::Paragraph(
-            Tone::Good,
-            format!("Fix: {}. In a trial with this fix: {}.", fix.text, fix.remains),
+        Some(fix) => Block::Fix(
+            "Fix".to_owned(),
+            Fix::tried(format!("{}. In a trial with this fix: {}.", fix.text, fix.remains)),
         ),
         None => Block::Paragraph(Tone::Faint, risk.why_no_fix.clone() + &how_to_accept(audit, risk)),
     };
@@ -343,7 +343,7 @@ fn entry(audit: &Audit, risk: &Risk, index: usize, medium: Medium<'_>) -> Entry 
         Medium::Terminal | Medium::Comment { .. } | Medium::Page { .. } => text,
     };
     let place = risk.at.as_ref().map(|at| plain(&format!("{}:{}", at.file, at.line)));
-    Entry { level: risk.level, label, text, place, reasons: Vec::new(), body, alert: None }
+    Entry { finding: Finding { place, ..Finding::new(risk.level, label, text) }, body, alert: None }
 }
 
 /// The code and the event of a row.

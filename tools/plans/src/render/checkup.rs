@@ -6,7 +6,7 @@ use sim_core::model::obstacle::ObstacleKind;
 use crate::doctor::{Checkup, Diagnosis, Repair};
 use crate::findings::Level;
 use from_stack::words::list;
-use reports::document::{Block, Document, Entry, Language, markdown, terminal};
+use reports::document::{Block, Document, Entry, Finding, Fix, Language, markdown, terminal};
 
 /// The lines of one screen.
 const SCREEN_LINES: usize = 45;
@@ -58,7 +58,7 @@ impl Checkup {
             }
             blocks.push(Block::Footnote(notes));
         }
-        Document { name: "doctor".to_owned(), blocks }
+        Document::new("doctor".to_owned(), blocks)
     }
 
     fn headline(&self) -> String {
@@ -126,27 +126,18 @@ impl Diagnosis {
                 assumption.as_ref().map(|clause| format!(", assuming {clause}")).unwrap_or_default();
             body.push(match tried {
                 Some(tried) => {
-                    Block::Paragraph(Tone::Good, format!("{label}: {text} Tried{assumed}: {tried}."))
+                    Block::Fix(label.to_owned(), Fix::tried(format!("{text} Tried{assumed}: {tried}.")))
                 }
                 None => {
                     let assumed =
                         assumption.as_ref().map(|clause| format!(" Assuming {clause}.")).unwrap_or_default();
-                    Block::plain(format!("{label} (not tried): {text}{assumed}"))
+                    Block::Fix(format!("{label} (not tried)"), Fix::untried(format!("{text}{assumed}")))
                 }
             });
             body.extend((!commands.is_empty()).then(|| Block::Code(Language::Shell, commands.join("\n"))));
         }
         body.retain(|_| is_explained);
-        let level = self.level;
-        let text = self.text.clone();
-        Block::Entries(vec![Entry {
-            level,
-            label: level.name().to_uppercase(),
-            text,
-            place: None,
-            reasons: Vec::new(),
-            body,
-            alert: None,
-        }])
+        let finding = Finding::new(self.level, self.level.name().to_uppercase(), self.text.clone());
+        Block::Entries(vec![Entry { finding, body, alert: None }])
     }
 }

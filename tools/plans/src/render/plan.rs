@@ -13,10 +13,10 @@ use std::cmp::Reverse;
 
 use sim_core::kernel::SortIndirect;
 
-use crate::findings::ReportedFinding;
-use crate::plan::PlanReport;
+use crate::findings::Finding;
+use crate::plan::Plan;
 use from_stack::words::shortened;
-use reports::document::{terminal, Block, Document, Language};
+use reports::document::{Block, Document, Language, terminal};
 
 /// The most sentences at the end of a comment.
 const SENTENCES_MAX: usize = 20;
@@ -59,12 +59,12 @@ impl Detail {
 
 /// The plan of one stack with its new findings, which are folded once for all versions of a document.
 struct Section<'a> {
-    report: &'a PlanReport,
-    news: Vec<ReportedFinding>,
+    report: &'a Plan,
+    news: Vec<Finding>,
 }
 
 impl<'a> Section<'a> {
-    fn of_each(reports: &[&'a PlanReport]) -> Vec<Self> {
+    fn of_each(reports: &[&'a Plan]) -> Vec<Self> {
         reports.iter().map(|&report| Section { report, news: fold::folded(report, report.news()) }).collect()
     }
 
@@ -74,7 +74,7 @@ impl<'a> Section<'a> {
 }
 
 /// Ever shorter versions of a comment. All keep the findings, and say what they leave out.
-pub(super) fn comments(reports: &[&PlanReport]) -> impl Iterator<Item = Document> {
+pub(super) fn comments(reports: &[&Plan]) -> impl Iterator<Item = Document> {
     let steps = [
         (Detail::Story, ""),
         (Detail::Standing, "the story of a run"),
@@ -93,15 +93,15 @@ pub(super) fn comments(reports: &[&PlanReport]) -> impl Iterator<Item = Document
     })
 }
 
-pub(super) fn document(reports: &[&PlanReport], detail: Detail) -> Document {
+pub(super) fn document(reports: &[&Plan], detail: Detail) -> Document {
     document_with(&Section::of_each(reports), detail, None)
 }
 
 /// The document for one or more stacks. `notice` says what a shortened comment leaves out.
 fn document_with(sections: &[Section<'_>], detail: Detail, notice: Option<Block>) -> Document {
-    let reports: Vec<&PlanReport> = sections.iter().map(|section| section.report).collect();
+    let reports: Vec<&Plan> = sections.iter().map(|section| section.report).collect();
     let (name, heading) = match sections {
-        [only] => (format!("plan: {}", only.report.plan.stack), only.heading(detail)),
+        [only] => (format!("plan: {}", only.report.stack), only.heading(detail)),
         _ => ("plans".to_owned(), summary::heading_of_all(&reports, detail)),
     };
     let mut blocks = vec![heading];
@@ -120,7 +120,7 @@ fn document_with(sections: &[Section<'_>], detail: Detail, notice: Option<Block>
     if !sentences.is_empty() {
         blocks.extend([Block::Gap, Block::Footnote(sentences)]);
     }
-    Document { name, blocks }
+    Document::new(name, blocks)
 }
 
 /// A heading and a body for each stack. Stacks without news share one line. A comment begins with the worst stack.
@@ -130,7 +130,7 @@ fn several_stacks(sections: &[Section<'_>], detail: Detail) -> Vec<Block> {
     for section in sections {
         let report = section.report;
         let has_old_problem =
-            !report.decisive().is_empty() || report.standing().any(ReportedFinding::is_broken_already);
+            !report.decisive().is_empty() || report.standing().any(Finding::is_broken_already);
         if report.has_news() || has_old_problem || detail == Detail::Everything && !report.findings.is_empty()
         {
             shown.push(section);

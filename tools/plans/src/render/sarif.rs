@@ -63,13 +63,13 @@ fn rule(rule: &Rule) -> Value {
 
 /// `count` tells alerts with the same identity apart.
 fn result(entry: &Entry, alert: &Alert, count: u64, rules: &[Rule]) -> Value {
-    let message = [std::slice::from_ref(&entry.text), &entry.reasons].concat().join(" ");
+    let message = entry.finding.paragraph();
     // In a message, brackets mark a link and braces a placeholder.
     let message = message.replace('[', "\\[").replace(']', "\\]").replace('{', "{{").replace('}', "}}");
     let mut result = json!({
         "ruleId": alert.rule,
         // Code scanning fails a check for each error, and knows no baseline but its own.
-        "level": level(if alert.is_new && !alert.is_accepted { entry.level } else { Level::Note }),
+        "level": level(if alert.is_new && !alert.is_accepted { entry.finding.level } else { Level::Note }),
         "message": { "text": message },
         "locations": [{ "physicalLocation": physical_location(alert.at.as_ref()) }],
         "baselineState": if alert.is_new { "new" } else { "unchanged" },

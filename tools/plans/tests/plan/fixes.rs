@@ -6,7 +6,7 @@ use std::process::Command;
 
 use expect_test::expect;
 use from_stack::inputs::{Question, Target};
-use plans::{FixedFiles, Level, PlanOptions, PlanReport, fix, plan_report};
+use plans::{FixedFiles, Level, Plan, PlanOptions, fix, plan_with};
 use scenarios::known_images::ImagesFile;
 use scenarios::stack_deploy;
 use stacks::{Client, StackFile};
@@ -63,8 +63,8 @@ impl Release {
         })
     }
 
-    fn plan_of(&self, files: &[StackFile]) -> PlanReport {
-        self.ask(files, |question| plan_report(question, &self.options, &|| ())).expect("docker accepts it")
+    fn plan_of(&self, files: &[StackFile]) -> Plan {
+        self.ask(files, |question| plan_with(question, &self.options, &|| ())).expect("docker accepts it")
     }
 
     fn fix_of(&self, files: &[StackFile]) -> FixedFiles {
@@ -403,7 +403,7 @@ fn check_that_advice_does_no_harm(seed: u64) -> bool {
         }
     }
     // What remains of an outage is a milder form of it.
-    let kinds = |report: &PlanReport| -> BTreeSet<_> {
+    let kinds = |report: &Plan| -> BTreeSet<_> {
         let code = |code: &'static str| if code == "requests-lost" { "outage" } else { code };
         report.findings.iter().map(|finding| (code(finding.code), finding.service.clone())).collect()
     };

@@ -17,7 +17,9 @@ fn long_plan(services: usize) -> Plan {
         let text = format!("No task of {name} runs.");
         let reasons =
             vec![format!("The reason of number {number} is its own, and takes many more words to explain.")];
-        plan.findings.push(plans::Finding { service: Some(name.clone()), text, reasons, ..finding.clone() });
+        let mut own = finding.clone();
+        (own.service, own.text, own.reasons) = (Some(name.clone()), text, reasons);
+        plan.findings.push(own);
         plan.services.push(from_stack::trial::ServicePlan { name, ..service.clone() });
     }
     plan.story = plan.story.repeat(400);

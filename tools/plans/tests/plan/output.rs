@@ -31,9 +31,9 @@ const TIMES: &str = "  shop/web: {pull: 12s, server: {listens_after: 3s}}
 ";
 
 fn check(case: &Case, text: &str, expected: Expect) {
-    let printed = case.report(text).to_text(false).to_string();
+    let printed = case.plan(text).to_text(false).to_string();
     expected.assert_eq(&printed);
-    assert_eq!(case.clone().without_details().report(text).to_text(false).to_string(), printed);
+    assert_eq!(case.clone().without_details().plan(text).to_text(false).to_string(), printed);
 }
 
 #[test]
@@ -132,14 +132,14 @@ fn a_new_image_for_a_single_replica() {
 fn a_standing_finding_is_not_cut_inside_a_path() {
     let stack = "services: {db: {image: 'postgres:16', volumes: ['/srv/No. 1:/var/lib/postgresql/data']}}";
     let text =
-        Case::was(stack).report(&stack.replace("16", "16.4")).to_text(false).to_string().replace('\n', " ");
+        Case::was(stack).plan(&stack.replace("16", "16.4")).to_text(false).to_string().replace('\n', " ");
     assert!(text.contains("in the host path /srv/No. 1") && !text.contains("nothing pins it"), "{text}");
 }
 
 #[test]
 fn several_stacks() {
     let (case, text) = (Case::was(STACK), STACK.replace("api:1.4", "api:1.5"));
-    let mut set = PlanSet::new(vec![case.report(STACK), case.report(&text)]);
+    let mut set = PlanSet::new(vec![case.plan(STACK), case.plan(&text)]);
     "wiki".clone_into(&mut set.reports[0].plan.stack);
     expect![[r#"
         1 of 2 stacks changes.
@@ -262,7 +262,7 @@ fn an_update_that_loses_requests() {
         </details>
 
         <sub>Based on cluster.json, 20 runs.</sub>
-    "#]].assert_eq(&case.report(&text).to_markdown());
+    "#]].assert_eq(&case.plan(&text).to_markdown());
 }
 
 #[test]

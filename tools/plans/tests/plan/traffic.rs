@@ -255,7 +255,7 @@ fn too_small_assumed_nodes_are_not_a_problem() {
 fn a_restart_of_an_image_with_a_digest_is_standing() {
     let image = format!("shop/web:1.4@sha256:{}", "ab".repeat(32));
     let text = format!("services: {{web: {{image: '{image}', ports: ['80:80'], stop_grace_period: 1s}}}}");
-    let report = Case::was(&text).report(&text.replace("1s", "2s"));
+    let report = Case::was(&text).plan(&text.replace("1s", "2s"));
     let outage = report.findings.iter().find(|finding| finding.code == "outage").expect("its task restarts");
     assert!(!outage.is_new, "{}", report.to_text(true));
 }

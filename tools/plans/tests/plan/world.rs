@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use dumps::{Dump, DumpFile};
 use from_stack::error::PlanError;
 use from_stack::inputs::{Question, Target};
-use plans::{Advice, Finding, Plan, PlanOptions, PlanReport, plan_report};
+use plans::{Advice, Finding, Plan, PlanOptions, plan_with};
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Value, json};
 use stacks::{Client, Stack, StackFile};
@@ -88,15 +88,6 @@ impl Case {
     }
 
     pub(crate) fn try_plan(&self, text: &str) -> Result<Plan, PlanError> {
-        self.try_report(text).map(|report| report.plan)
-    }
-
-    /// What happens if this file is deployed, and which findings are new.
-    pub(crate) fn report(&self, text: &str) -> PlanReport {
-        self.try_report(text).unwrap_or_else(|error| panic!("{error}"))
-    }
-
-    fn try_report(&self, text: &str) -> Result<PlanReport, PlanError> {
         let texts: Vec<&str> =
             std::iter::once(text).chain(self.overrides.iter().map(String::as_str)).collect();
         let client = Client { files: &|path| Ok(path.as_bytes().to_vec()), ..Client::without_files() };
@@ -126,7 +117,7 @@ impl Case {
         if self.is_tolerant {
             options.inputs = plans::Inputs::tolerant();
         }
-        plan_report(&question, &options, &|| ())
+        plan_with(&question, &options, &|| ())
     }
 
     /// What happens if one also follows an advice for a service.

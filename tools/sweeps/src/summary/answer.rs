@@ -1,6 +1,6 @@
 //! The answer of a sweep in a few sentences: whether all is well, and which combinations do best and worst.
 
-use reports::formats::document::report::Part;
+use reports::document::Block;
 use reports::{Tone, counted};
 use sim_core::kernel::{SortIndirect, SortedSet};
 
@@ -17,15 +17,15 @@ const PASS_RATE_TOLERANCE: f64 = 0.05;
 
 impl Summary {
     /// The answer: the given verdict, the ranking of the runs in `ranked`, and which combinations pass or harm data.
-    pub(super) fn answer(&self, verdict: String, ranked: &Summary) -> Vec<Part> {
-        let Some([best, worst]) = ranked.extremes else { return vec![Part::plain("There are no runs.")] };
-        let verdict = reports::formats::document::report::Verdict {
+    pub(super) fn answer(&self, verdict: String, ranked: &Summary) -> Vec<Block> {
+        let Some([best, worst]) = ranked.extremes else { return vec![Block::line("There are no runs.")] };
+        let verdict = reports::document::Verdict {
             tone: self.verdict_tone(),
             word: None,
             text: verdict,
             remarks: Vec::new(),
         };
-        let mut lines = vec![Part::Verdict(verdict)];
+        let mut lines = vec![Block::Verdict(verdict)];
         if ranked.best().is_some() {
             let availability = ranked.mean(&ranked.cells[best], &ranked.headline.availability);
             // Where a service is never available or data is harmed, the least harmful setting is still no good one.
@@ -39,8 +39,8 @@ impl Summary {
         } else if self.cells.len() > 1 {
             lines.extend(ranked.why_unranked(best));
         }
-        lines.extend(self.passing_line().map(Part::plain));
-        lines.extend(self.data_lines(best).into_iter().map(|line| Part::Line(Tone::Bad, line)));
+        lines.extend(self.passing_line().map(Block::line));
+        lines.extend(self.data_lines(best).into_iter().map(|line| Block::Line(Tone::Bad, line)));
         lines
     }
 
@@ -106,7 +106,7 @@ impl Summary {
     }
 
     /// The lines about the best and the worst combination, which differ significantly.
-    fn extremes_lines(&self, best_label: &'static str, best: usize, worst: usize) -> Vec<Part> {
+    fn extremes_lines(&self, best_label: &'static str, best: usize, worst: usize) -> Vec<Block> {
         let deciding = if let Verdict::Better(advantage) = self.ranking.verdict(best, worst) {
             Some(advantage)
         } else {
@@ -125,7 +125,7 @@ impl Summary {
             let deciding = deciding.map(|advantage| (advantage.metric, advantage.means[side]));
             let text =
                 format!("{}: {}", cell.name_with(equals.len()), self.describe(cell, latency, deciding));
-            Part::Labelled { label, text }
+            Block::Definition(label, text)
         };
         let mut lines = vec![
             line(best_label, &self.cells[best], &as_good, 0),
@@ -133,13 +133,13 @@ impl Summary {
         ];
         if !as_good.is_empty() {
             let cells: Vec<&Cell> = as_good.iter().map(|cell| &self.cells[*cell]).collect();
-            lines.push(Part::plain(format!(
+            lines.push(Block::line(format!(
                 "Not significantly worse than the best: {}.",
                 alternatives(&cells)
             )));
         }
         if self.cells[best].runs < MIN_SAMPLES && !deciding.is_some_and(|lead| lead.metric.is_data_harm()) {
-            lines.push(Part::plain(format!(
+            lines.push(Block::line(format!(
                 "This may be chance: a significance test needs at least {MIN_SAMPLES} seeds."
             )));
         }
@@ -178,9 +178,9 @@ impl Summary {
     }
 
     /// Why no combination is called better than another. `favourite` has the best means.
-    fn why_unranked(&self, favourite: usize) -> Vec<Part> {
+    fn why_unranked(&self, favourite: usize) -> Vec<Block> {
         if self.headline.is_outdated {
-            return vec![Part::plain(OUTDATED)];
+            return vec![Block::line(OUTDATED)];
         }
         let mut has_doubts = false;
         let mut has_other_pass_rate = false;
@@ -188,15 +188,15 @@ impl Summary {
             match self.ranking.verdict(favourite, index) {
                 Verdict::TradeOff(advantages) => {
                     let sides = advantages.map(|advantage| {
-                        Part::plain(format!(
+                        Block::line(format!(
                             "{}: {}",
                             self.cells[advantage.winner].name(),
                             advantage.phrase()
                         ))
                     });
                     return vec![
-                        Part::plain("No combination is best in every respect."),
-                        Part::Nested(sides.into()),
+                        Block::line("No combination is best in every respect."),
+                        Block::Nested(sides.into()),
                     ];
                 }
                 Verdict::Better(_) | Verdict::TooFewRuns => has_doubts = true,
@@ -212,11 +212,11 @@ impl Summary {
         } else if !self.undetected().is_empty() {
             "with some, the loss of a node is not noticed before the end"
         } else if self.never_served.is_empty() && self.data_harms.is_empty() {
-            return vec![Part::plain("The combinations do about equally well.")];
+            return vec![Block::line("The combinations do about equally well.")];
         } else {
             "they do about equally badly"
         };
-        vec![Part::plain(format!("The combinations cannot be ranked: {reason}."))]
+        vec![Block::line(format!("The combinations cannot be ranked: {reason}."))]
     }
 
     /// How many runs or combinations meet all expectations.
@@ -277,11 +277,11 @@ mod tests {
             .flat_map(|seed| (0..values).map(move |x| (seed, x)))
             .map(|(seed, x)| row(seed, x))
             .collect();
-        let answer = reports::formats::document::report::Section::new(
-            reports::formats::document::report::Topic::Verdict,
+        let answer = reports::document::Section::new(
+            reports::document::Topic::Verdict,
             Summary::new(&sweep, &rows).answer_with_ties(),
         );
-        reports::formats::document::report::sections_text(&[answer], reports::locale::Locale::ENGLISH)
+        reports::formats::document::terminal::sections_text(&[answer], reports::locale::Locale::ENGLISH)
             .to_string()
             .trim_end()
             .to_owned()

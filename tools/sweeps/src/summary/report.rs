@@ -1,6 +1,6 @@
 //! The summary of a sweep as a document, from which its text and its page are written.
-use reports::document::{Block, terminal};
-use reports::formats::document::report::{Part, Report, Section, Topic, sections_text};
+use reports::document::terminal::{self, sections_text};
+use reports::document::{Block, Document, Section, Topic};
 use reports::formats::untested::{UNTESTED_MAX, nothing_untested, untested_topic};
 use reports::locale::Locale;
 use reports::{Table, Tone, counted, say};
@@ -22,9 +22,9 @@ impl Summary {
     }
 
     /// The document for its page: the sections of its text, and these charts.
-    pub(crate) fn report(&self, charts: Vec<Part>) -> Report {
+    pub(crate) fn report(&self, charts: Vec<Block>) -> Document {
         let mut sections = vec![
-            Section::new(Topic::Assumptions, vec![Part::plain(say!(LOCALE, "report-simulated"))]),
+            Section::new(Topic::Assumptions, vec![Block::line(say!(LOCALE, "report-simulated"))]),
             Section::new(Topic::Charts, charts),
         ];
         sections.extend(self.sections());
@@ -36,20 +36,20 @@ impl Summary {
         }
         let name =
             if self.is_piped() { "Sweep".to_owned() } else { format!("Sweep of {}", printable(&self.label)) };
-        Report { name, about: String::new(), setup, locale: LOCALE, sections }
+        Document { setup, ..Document::new(name, sections.into_iter().map(Block::Section).collect()) }
     }
 
     fn sections(&self) -> Vec<Section> {
         let lines =
-            |topic, lines: Vec<String>| Section::new(topic, lines.into_iter().map(Part::plain).collect());
+            |topic, lines: Vec<String>| Section::new(topic, lines.into_iter().map(Block::line).collect());
         let mut sections = vec![
             Section::new(Topic::Verdict, self.answer_with_ties()),
             lines(Topic::Caveats, self.never_served_lines()),
         ];
         sections.extend(untested_topic(&self.untested, UNTESTED_MAX, LOCALE));
-        let mut results = vec![Part::Gap];
+        let mut results = vec![Block::Gap];
         results.extend(if self.of_long_runs.is_empty() { self.tables() } else { self.long_run_parts() });
-        results.extend(self.headline.legend().into_iter().map(Part::faint));
+        results.extend(self.headline.legend().into_iter().map(Block::faint_line));
         let without_effect =
             |name| format!("{name} makes no difference: the runs are the same with all its values.");
         sections.extend([
@@ -95,16 +95,16 @@ impl Summary {
     }
 
     /// The tables of long runs. Their code is a chart made of characters, instead of which a page has SVG.
-    fn long_run_parts(&self) -> Vec<Part> {
+    fn long_run_parts(&self) -> Vec<Block> {
         let part = |block: &Block| match matches!(block, Block::Code(..)) {
-            true => Part::TerminalOnly(terminal::text(std::slice::from_ref(block))),
-            false => Part::Block(block.clone()),
+            true => Block::TerminalOnly(terminal::text(std::slice::from_ref(block))),
+            false => block.clone(),
         };
         self.of_long_runs.iter().map(part).collect()
     }
 
     /// The tables of pass rates and metrics, with their legend.
-    fn tables(&self) -> Vec<Part> {
+    fn tables(&self) -> Vec<Block> {
         let workloads = self.workload_columns();
         let columns = self.impact_columns();
         const MEDIANS: &str = "with their median and the middle 90 % of the runs";
@@ -118,12 +118,12 @@ impl Summary {
         };
         let mut parts = Vec::new();
         if self.has_pass_rate() || !columns.is_empty() {
-            parts.extend([Part::Table(self.table(&columns, self.has_pass_rate())), Part::Gap]);
+            parts.extend([Block::Grid(self.table(&columns, self.has_pass_rate())), Block::Gap]);
         }
         for columns in &workloads {
-            parts.extend([Part::Table(self.table(columns, false)), Part::Gap]);
+            parts.extend([Block::Grid(self.table(columns, false)), Block::Gap]);
         }
-        parts.push(Part::faint(legend));
+        parts.push(Block::faint_line(legend));
         parts
     }
 
@@ -151,7 +151,7 @@ impl Summary {
     }
 
     /// The expectations that do not always hold, with the cells in which they do not, by ascending pass rate.
-    fn failures(&self) -> Vec<Part> {
+    fn failures(&self) -> Vec<Block> {
         let mut failures = Vec::new();
         for cell in &self.cells {
             let failing = cell.expectations.iter().filter(|(_, share)| share.part < 1.0);
@@ -165,15 +165,15 @@ impl Summary {
         if failures.len() > LINES_MAX {
             table.line(format!("and {} more in summary.csv", failures.len() - LINES_MAX));
         }
-        if table.is_empty() { Vec::new() } else { vec![Part::Gap, Part::Table(table)] }
+        if table.is_empty() { Vec::new() } else { vec![Block::Gap, Block::Grid(table)] }
     }
 
     /// The commands that repeat the worst runs.
-    fn worst_runs(&self) -> Vec<Part> {
-        let mut commands: Vec<Part> =
-            self.cells.iter().take(LINES_MAX).map(|cell| Part::Command(self.command(cell))).collect();
+    fn worst_runs(&self) -> Vec<Block> {
+        let mut commands: Vec<Block> =
+            self.cells.iter().take(LINES_MAX).map(|cell| Block::Command(self.command(cell))).collect();
         if self.cells.len() > LINES_MAX {
-            commands.push(Part::plain("and so on: summary.csv has them all"));
+            commands.push(Block::line("and so on: summary.csv has them all"));
         }
         let expects = self.cells.iter().any(|cell| !cell.expectations.is_empty());
         let mut order = Vec::new();
@@ -184,13 +184,13 @@ impl Summary {
             if order.is_empty() { String::new() } else { format!(", by {}", order.join(", then by ")) };
         let each = if self.cells.len() > 1 { " of each setting" } else { "" };
         let mut parts = vec![
-            Part::Gap,
-            Part::plain(format!("The worst run{each}{}:", printable(&order))),
-            Part::Nested(commands),
+            Block::Gap,
+            Block::line(format!("The worst run{each}{}:", printable(&order))),
+            Block::Nested(commands),
         ];
         if self.is_piped() {
             parts
-                .push(Part::plain("The input came from a pipe: save it, and put its path in place of FILE."));
+                .push(Block::line("The input came from a pipe: save it, and put its path in place of FILE."));
         }
         parts
     }

@@ -2,7 +2,7 @@
 use std::collections::BTreeMap;
 
 use reports::counted;
-use reports::formats::document::report::Part;
+use reports::document::Block;
 use sim_core::kernel::SortedSet;
 
 use super::Summary;
@@ -91,7 +91,7 @@ fn changed_means(metric: Metric<'_>, pairs: &[(f64, f64)], tests: usize) -> Opti
 
 impl Summary {
     /// The answer. Its first line and its ranking are those with random ties, where these differ.
-    pub(crate) fn answer_with_ties(&self) -> Vec<Part> {
+    pub(crate) fn answer_with_ties(&self) -> Vec<Block> {
         let Some(random) = &self.random_ties else { return self.answer(self.verdict(), self) };
         let verdict = random.first_line(self);
         // What harms data is not recommended, however well it does with random ties.
@@ -106,10 +106,10 @@ impl Summary {
             return self.answer(verdict, self);
         }
         let mut lines = self.answer(verdict, &random.summary);
-        lines.push(Part::plain(
+        lines.push(Block::line(
             "The ranking uses random ties, as in a real swarm. The table breaks ties by ID.",
         ));
-        lines.extend(luck.map(Part::plain));
+        lines.extend(luck.map(Block::line));
         lines
     }
 

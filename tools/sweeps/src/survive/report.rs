@@ -25,7 +25,6 @@ impl Survival {
     }
 
     /// The content of [`Self::text`].
-    #[doc(hidden)]
     #[must_use]
     pub fn to_blocks(&self) -> Vec<Block> {
         let mut blocks = Vec::new();
@@ -225,7 +224,6 @@ impl Survival {
     }
 
     /// The answer as a JSON object. `docs/reference/formats.md` lists the keys.
-    #[doc(hidden)]
     #[must_use]
     pub fn to_json(&self) -> Value {
         let loss = |loss: &FatalLoss| {

@@ -48,7 +48,7 @@ impl<'a> Balancers<'a> {
     }
 
     pub(super) fn apply(&mut self, record: &FactRecord) {
-        for host in emptied_balancers(record, self.run) {
+        for host in emptied_balancers(record) {
             for task in self.listed.remove(host).unwrap_or_default() {
                 self.close(task, *host, record.time, None);
             }

@@ -101,10 +101,10 @@ pub fn stack(name: &str, objects: stacks::Objects) -> Result<StackDeploy, String
     };
     Ok(StackDeploy {
         stack: name.to_owned(),
-        networks: objects.networks.into_iter().map(|spec| network(&spec.into())).collect::<Result<_, _>>()?,
+        networks: objects.networks.iter().map(network).collect::<Result<_, _>>()?,
         external_networks: objects.external_networks,
         files: objects.secrets.iter().map(secret).chain(objects.configs.iter().map(config)).collect(),
-        services: objects.services.into_iter().map(|spec| service(&spec.into())).collect::<Result<_, _>>()?,
+        services: objects.services.iter().map(service).collect::<Result<_, _>>()?,
         prune: false,
         resolve_image: ResolveImage::default(),
         wait: ClientWait::Detach,

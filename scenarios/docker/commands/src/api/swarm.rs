@@ -19,14 +19,14 @@ pub(super) fn settings(spec: &api::SwarmSpec) -> Result<SwarmUpdate, String> {
         |field, Nanoseconds(nanos)| count(field, nanos).map(|nanos| nanos.map(SimDuration::from_nanos));
     let raft = &spec.raft;
     let authority = &spec.ca_config;
-    let mut update = SwarmUpdate::default();
-    update.change = SwarmChange {
+    let change = SwarmChange {
         heartbeat_period: duration("Dispatcher.HeartbeatPeriod", spec.dispatcher.heartbeat_period)?,
         task_history_retention_limit: spec.orchestration.task_history_retention_limit,
         snapshot_interval: unless_zero(raft.snapshot_interval),
         certificate_validity: duration("CAConfig.NodeCertExpiry", authority.node_cert_expiry)?,
         auto_lock: spec.encryption_config.auto_lock_managers.then_some(true),
     };
+    let mut update = SwarmUpdate { change, ..SwarmUpdate::default() };
     update.labels.clone_from(&spec.labels);
     update.log_entries_for_slow_followers = unless_zero(raft.log_entries_for_slow_followers);
     update.keep_old_snapshots = raft.keep_old_snapshots;

@@ -104,12 +104,12 @@ struct Tail(Option<usize>);
 impl ContainerArgs {
     pub(super) fn into_command(self, surroundings: &Surroundings<'_>) -> Result<DockerCommand, CommandError> {
         Ok(match self {
-            ContainerArgs::Ls(args) => args.into_command()?.into(),
-            ContainerArgs::Logs(args) => args.into_command().into(),
-            ContainerArgs::Kill(args) => args.into_command().into(),
-            ContainerArgs::Stop(args) => args.into_command(ContainerAction::Stop).into(),
-            ContainerArgs::Restart(args) => args.into_command(ContainerAction::Restart).into(),
-            ContainerArgs::Rm(args) => args.into_command().into(),
+            ContainerArgs::Ls(args) => args.into_command()?,
+            ContainerArgs::Logs(args) => args.into_command(),
+            ContainerArgs::Kill(args) => args.into_command(),
+            ContainerArgs::Stop(args) => args.into_command(ContainerAction::Stop),
+            ContainerArgs::Restart(args) => args.into_command(ContainerAction::Restart),
+            ContainerArgs::Rm(args) => args.into_command(),
             ContainerArgs::Standalone(args) => args.into_command(surroundings)?.into(),
             ContainerArgs::Inspect(args) => args.into_command(Some(Inspected::Container))?.into(),
             ContainerArgs::Prune { force } => LocalCommand::Prune { force }.into(),

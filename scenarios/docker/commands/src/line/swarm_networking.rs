@@ -1,14 +1,11 @@
 //! The flags of `docker swarm init` for overlay networks.
-use clap::{Args, FromArgMatches};
+use clap::Args;
 use sim_core::model::Subnet;
-use sim_core::model::command::{DockerCommand, SwarmCommand};
 use sim_core::model::setup::SwarmNetworking;
 use stacks::limits;
 
-use super::swarm::SwarmArgs;
 use super::values::{Refused, refused};
-use super::{CommandError, Docker, network, with_parser};
-use crate::shell;
+use super::{CommandError, network};
 
 #[derive(Debug, Args)]
 pub(super) struct NetworkingFlags {

@@ -389,7 +389,7 @@ impl Owner<'_> {
     }
 
     fn needs(&self) -> &Needs {
-        &self.site.setup.needs_of(&self.task.spec.container.image)
+        self.site.setup.needs_of(&self.task.spec.container.image)
     }
 
     fn health_check(&self) -> Option<HealthCheck> {

@@ -3,7 +3,7 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 
 use docker_commands::{CommandError, CommandProblem, Surroundings, parse_command};
-use scenarios::cluster::{Cluster, CommandFailure, CommandOutput, SimDuration, SimTime, millis, secs};
+use scenarios::cluster::{Cluster, CommandFailure, SimDuration, SimTime, millis, secs};
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Value, json};
 use sim_core::model::{DockerCommand, HostId, TaskId};

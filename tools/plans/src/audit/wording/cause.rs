@@ -4,10 +4,10 @@ use reports::{counted, plural};
 use scenarios::known_images;
 use scenarios::profile::names::is_store;
 use scenarios::profile::{Clue, Data};
-use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter};
-use sim_core::metrics::obstacles::UpdateReaction;
 use sim_core::kernel::{SimDuration, SortedSet};
+use sim_core::metrics::obstacles::UpdateReaction;
 use sim_core::model::fact::NeedReaction;
+use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter};
 use sim_core::model::{Failure, OomScope, ServiceMode};
 
 use super::{Wording, range};

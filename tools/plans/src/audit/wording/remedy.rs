@@ -1,8 +1,8 @@
 //! The sentences about the remedy of a row.
-use reports::counted;
-use reports::analysis::profile::Withheld;
-use reports::locale::Locale;
 use advice::DataRisk;
+use reports::analysis::profile::Withheld;
+use reports::counted;
+use reports::locale::Locale;
 use scenarios::profile::{Clue, Data};
 use sim_core::kernel::SortedSet;
 

@@ -4,9 +4,9 @@ use reports::analysis::sites::fixes::{SiteFix, SiteFixes};
 use scenarios::budget::{Meter, Share, work};
 use scenarios::runner::{self, RunOptions, RunOutcome, StateHashes};
 use scenarios::{Cluster, Scenario, ScenarioOptions};
-use sim_core::kernel::{SortIndirect, Ratio, SimTime, SortedMap, SortedSet};
-use sim_core::model::obstacle::ObstacleKind;
+use sim_core::kernel::{Ratio, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::model::FailureCause;
+use sim_core::model::obstacle::ObstacleKind;
 use sim_core::record::Keep;
 
 use super::Year;

@@ -2,7 +2,7 @@
 use sim_core::kernel::SortedSet;
 
 use super::Year;
-use crate::findings::ReportedFinding;
+use crate::findings::Finding;
 use crate::findings::kinds::{peer_unreachable, wrong_port};
 
 /// The most sentences about what is not counted.
@@ -54,7 +54,7 @@ impl Year {
 
     fn mistakes(&self) -> Vec<Mistake<'_>> {
         let (model, broken) = (&self.model, self.broken());
-        let is_uncounted = |finding: &&ReportedFinding| {
+        let is_uncounted = |finding: &&Finding| {
             !model.broken_sites.iter().any(|site| site.confirms(finding))
                 && !broken.iter().any(|name| finding.service.as_ref() == Some(name))
                 && !model.input.accepted.has(finding.service.as_deref(), finding.code)

@@ -2,20 +2,20 @@
 //!
 //! A repair corrects a constraint or labels a node. It never just drops a constraint, which would let tasks onto the very nodes
 //! that it was written to exclude.
+use advice::evidence::Evidence;
+use advice::repairs::repairs_for;
+use docker_api::Node;
+use dumps::history::ServiceHistory;
+use dumps::secrets::Secret;
 use reports::WritableMount;
 use reports::analysis::constraint_sets::{ConstraintSets, Mismatch};
 use reports::locale::Locale;
 use scenarios::Cluster;
-use advice::evidence::Evidence;
-use advice::repairs::repairs_for;
-use dumps::secrets::Secret;
-use dumps::history::ServiceHistory;
-use sim_core::model::obstacle::PlacementFilter;
 use sim_core::kernel::SortedSet;
 use sim_core::model::HostId;
 use sim_core::model::constraint::{self, Constraint, Operator};
+use sim_core::model::obstacle::PlacementFilter;
 use sim_core::model::spec::Mount;
-use docker_api::Node;
 
 use super::nodes::successor;
 use super::{filters, labels};

@@ -1,13 +1,13 @@
 //! Programs that exit, are unhealthy or are killed.
 use advice::evidence::Evidence;
-use dumps::history::{Condition, ServiceHistory, TaskRecord};
 use dumps::errors::ErrorClass;
+use dumps::history::{Condition, ServiceHistory, TaskRecord};
 use scenarios::known_images;
-use sim_core::record::restart_loops::LOOP_LENGTH_MIN;
 use sim_core::model::obstacle::{Obstacle, ObstacleKind, Rejection};
 use sim_core::model::spec::{DEFAULT_RESTART_DELAY, HealthConfig};
 use sim_core::model::task::NonZeroExit;
 use sim_core::model::{OomScope, TaskState};
+use sim_core::record::restart_loops::LOOP_LENGTH_MIN;
 
 use super::rollback;
 use crate::doctor::case::{Case, wanted};

@@ -1,10 +1,10 @@
 //! The filters of the scheduler, and what gets a task past each.
-use scenarios::Cluster;
-use scenarios::profile::keeps_data;
 use dumps::errors::ErrorClass;
 use dumps::history::{ServiceHistory, TaskRecord, is_away};
-use sim_core::model::setup::by_image::image_key;
+use scenarios::Cluster;
+use scenarios::profile::keeps_data;
 use sim_core::model::obstacle::{Obstacle, PlacementFilter, PlacementRefusal};
+use sim_core::model::setup::by_image::image_key;
 use sim_core::model::{HostId, PortConfig, PublishMode, Task, TaskState};
 
 use super::nearest::Nearest;
@@ -14,9 +14,9 @@ use crate::doctor::commands::words;
 use crate::doctor::draft::{Advice, Candidate, Draft, Kind};
 use crate::doctor::group::{Group, image};
 use crate::doctor::{Topic, settings};
+use dumps::objects::is_active;
 use from_stack::specs::starts_first;
 use from_stack::words::{distinct, list};
-use dumps::objects::is_active;
 
 pub(super) const UNAVAILABLE: Kind = Kind {
     code: "no-node-available",

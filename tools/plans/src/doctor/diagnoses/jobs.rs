@@ -1,6 +1,6 @@
 //! Jobs that wait for a task on a lost node (spec orchestration 11.4).
-use sim_core::model::obstacle::Obstacle;
 use sim_core::model::HostId;
+use sim_core::model::obstacle::Obstacle;
 
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::group::Group;

@@ -1,10 +1,10 @@
 //! The repair that gives a node the labels that constraints ask for.
-use scenarios::Cluster;
 use dumps::history::{ServiceHistory, is_away};
+use dumps::objects::is_active;
+use scenarios::Cluster;
 use sim_core::kernel::SortedSet;
 use sim_core::model::Node;
 use sim_core::model::constraint::{Constraint, Operator, label_name};
-use dumps::objects::is_active;
 
 use super::nodes::successor;
 use crate::doctor::case::Case;

@@ -1,11 +1,11 @@
 //! The swarm has no leader.
+use dumps::errors::ErrorClass;
 use scenarios::Cluster;
 use scenarios::cluster::secs;
-use dumps::errors::ErrorClass;
 
 use crate::doctor::case::Case;
-use crate::doctor::{copy, Cause, Repair, Topic};
 use crate::doctor::draft::{Advice, Draft, Kind};
+use crate::doctor::{Cause, Repair, Topic, copy};
 use crate::findings::Level;
 use from_stack::words::{quoted, span};
 

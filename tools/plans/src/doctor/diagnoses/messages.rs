@@ -1,8 +1,8 @@
 //! Messages of the client and of the engine's log. Only pasted text shows them.
 use dumps::errors::ErrorClass;
 use dumps::obstacles::obstacle_of_state;
-use sim_core::model::initial_state::FailureScope;
 use sim_core::model::TaskState;
+use sim_core::model::initial_state::FailureScope;
 
 use super::{exits, kinds, stuck};
 use crate::doctor::Topic;

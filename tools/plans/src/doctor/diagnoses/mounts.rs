@@ -5,8 +5,8 @@ use dumps::history::{TaskRecord, is_away};
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::group::Group;
 use crate::doctor::{Cause, Topic, shell};
-use from_stack::words::list_with;
 use dumps::objects::is_active;
+use from_stack::words::list_with;
 
 pub(super) const BIND: Kind = Kind {
     code: "bind-source-missing",

@@ -6,9 +6,9 @@ use std::cmp::Reverse;
 use std::sync::Arc;
 
 use scenarios::Cluster;
-use sim_core::model::obstacle::{Obstacle, PlacementFilter};
 use sim_core::kernel::SortedMap;
-use sim_core::model::{Availability, HostId, TaskId, TaskState, GenericResource, NodeRole, Setup, Task};
+use sim_core::model::obstacle::{Obstacle, PlacementFilter};
+use sim_core::model::{Availability, GenericResource, HostId, NodeRole, Setup, Task, TaskId, TaskState};
 
 use super::nodes::successor;
 use crate::doctor::case::Case;

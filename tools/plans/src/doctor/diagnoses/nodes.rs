@@ -1,13 +1,13 @@
 //! Nodes that are Down or Unreachable. The managers do not know why.
 use std::net::IpAddr;
 
-use reports::plural;
+use docker_api::Node;
 use dumps::errors::ErrorClass;
 use dumps::history::{ServiceHistory, is_away};
+use reports::plural;
 use sim_core::kernel::SortIndirect;
-use sim_core::model::obstacle::ObstacleKind;
 use sim_core::model::TaskState;
-use docker_api::Node;
+use sim_core::model::obstacle::ObstacleKind;
 
 use super::{leader, quorum};
 use crate::doctor::case::{Case, capitalized};
@@ -15,8 +15,8 @@ use crate::doctor::commands::words;
 use crate::doctor::draft::{Advice, Candidate, Draft, Kind, Support};
 use crate::doctor::{Cause, Topic, shell};
 use crate::findings::Level;
-use from_stack::words::{age, grouped, list, quoted};
 use dumps::objects::availability;
+use from_stack::words::{age, grouped, list, quoted};
 use sim_core::model::Availability;
 
 pub(super) const KIND: Kind = Kind {
@@ -114,7 +114,8 @@ fn of_lost<'a>(case: &Case<'a>, lost: &[&Node], waiting: &[&ServiceHistory<'a>])
             Some(if are_global { ObstacleKind::NodeUnavailable } else { ObstacleKind::NoSuitableNode });
         draft.row.services = waiting.iter().map(|service| service.name().to_owned()).collect();
     } else if lost.iter().all(|node| {
-        !is_unreachable(node) && (availability(node) == Some(Availability::Drain) || node.status.state != "down")
+        !is_unreachable(node)
+            && (availability(node) == Some(Availability::Drain) || node.status.state != "down")
     }) {
         draft.row.level = Level::Warning;
     }

@@ -1,6 +1,6 @@
 //! Nodes that are Ready, but with which the engine does not gossip.
-use sim_core::kernel::SortIndirect;
 use docker_api::Node;
+use sim_core::kernel::SortIndirect;
 
 use crate::doctor::Topic;
 use crate::doctor::case::Case;

@@ -1,9 +1,9 @@
 //! Nodes that have rejected the tasks of a service, whose replicas then went elsewhere.
 use dumps::errors::ErrorClass;
 use dumps::history::{ServiceHistory, TaskRecord};
-use sim_core::record::restart_loops::LOOP_LENGTH_MIN;
-use sim_core::kernel::SortedMap;
 use dumps::objects::is_active;
+use sim_core::kernel::SortedMap;
+use sim_core::record::restart_loops::LOOP_LENGTH_MIN;
 
 use super::{kinds, updates};
 use crate::doctor::case::Case;

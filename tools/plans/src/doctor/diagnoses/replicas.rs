@@ -1,25 +1,28 @@
 //! Sorts the replicas that are in trouble by their root causes.
 use std::time::Duration;
 
-use scenarios::Cluster;
-use dumps::history::{Condition, ServiceHistory, TaskRecord, is_away};
 use dumps::errors::ErrorClass;
-use sim_core::model::initial_state::FailureScope;
-use sim_core::model::obstacle::{ObstacleKind, PlacementFilter};
+use dumps::history::{Condition, ServiceHistory, TaskRecord, is_away};
+use scenarios::Cluster;
 use sim_core::kernel::SortedMap;
 use sim_core::model::TaskState;
+use sim_core::model::initial_state::FailureScope;
+use sim_core::model::obstacle::{ObstacleKind, PlacementFilter};
 
 use super::kinds::{add_other_reasons, of_error};
 use super::nearest::{self, Nearest};
-use super::{constraints, exits, filters, hosts, jobs, mounts, ports, pulls, restarts, rollback, ruled_out, starts, stuck, subnets, updates};
+use super::{
+    constraints, exits, filters, hosts, jobs, mounts, ports, pulls, restarts, rollback, ruled_out, starts,
+    stuck, subnets, updates,
+};
 use crate::doctor::case::{Case, DAY, wanted};
 use crate::doctor::commands::words;
 use crate::doctor::draft::{Draft, Kind};
 use crate::doctor::group::{Group, Member, image, registry};
 use crate::doctor::{Cause, whole_errors};
 use crate::findings::Level;
+use dumps::objects::{availability, is_active};
 use from_stack::words::list;
-use dumps::objects::{is_active, availability};
 use sim_core::model::Availability;
 
 /// A command that ends with code 0 and comes back less often is taken to do periodic work.
@@ -42,9 +45,7 @@ pub(super) fn find<'c, 'a>(case: &'c Case<'a>) -> (Vec<Draft>, Vec<&'c ServiceHi
         });
         if nearest.as_ref().is_some_and(|nearest| {
             nearest.filter == Some(PlacementFilter::Ready)
-                && case
-                    .node(&nearest.node)
-                    .is_some_and(|node| is_away(node) && is_active(node))
+                && case.node(&nearest.node).is_some_and(|node| is_away(node) && is_active(node))
         }) {
             waiting.push(service);
             continue;
@@ -279,8 +280,8 @@ fn name_unavailable_nodes(group: &Group<'_, '_>, draft: &mut Draft) {
         let state = match availability(node) {
             _ if is_away(node) => "Down",
             Some(Availability::Drain) => "drained",
-Some(Availability::Pause) => "paused",
-Some(Availability::Active) | None => continue,
+            Some(Availability::Pause) => "paused",
+            Some(Availability::Active) | None => continue,
         };
         if super::nodes::successor(case, node).is_some() {
             continue;

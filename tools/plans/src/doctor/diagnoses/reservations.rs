@@ -1,6 +1,6 @@
 //! Reservations that fit on no node: who holds the room, how much is left, and how much is lacking.
-use scenarios::Cluster;
 use advice::evidence::Evidence;
+use scenarios::Cluster;
 use sim_core::model::{GenericResource, HostId, Resources, TaskSpec, TaskState};
 
 use super::nearest::{Nearest, resource_kind};

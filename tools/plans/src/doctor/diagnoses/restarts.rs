@@ -1,11 +1,11 @@
 //! Tasks that have ended, and that the restart policy does not replace.
-use reports::counted;
 use advice::evidence::Evidence;
 use dumps::errors::ErrorClass;
+use reports::counted;
 use scenarios::profile::Profile;
 use sim_core::RestartRefusal;
-use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::model::TaskState;
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 
 use crate::doctor::case::{Case, DAY};
 use crate::doctor::draft::{Advice, Draft, Kind};

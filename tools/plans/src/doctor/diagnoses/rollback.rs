@@ -1,11 +1,11 @@
 //! Going back from an update that has failed, if that cannot harm data.
 use advice::DataRisk;
-use scenarios::profile::keeps_data;
+use docker_api::ContainerSpec;
 use dumps::errors::ErrorClass;
 use dumps::history::{ReplicaHistory, ServiceHistory, TaskRecord};
-use sim_core::model::initial_state::FailureScope;
+use scenarios::profile::keeps_data;
 use sim_core::model::UpdateState;
-use docker_api::ContainerSpec;
+use sim_core::model::initial_state::FailureScope;
 
 use crate::doctor::case::{Case, DAY};
 use crate::doctor::commands::words;

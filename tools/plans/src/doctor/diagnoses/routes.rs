@@ -1,19 +1,19 @@
 //! Routes that a proxy drops or cannot follow, and other ways to a service that its settings close.
 use scenarios::known_images;
 use scenarios::sites::{Source, label_proxy, published_ports, request_sources};
+use sim_core::proxy::Reviewer;
 use sim_core::proxy::traefik::keys::{ENABLE, PORT, Section};
 use sim_core::proxy::traefik::labels::TraefikLabels;
-use sim_core::proxy::Reviewer;
 
 use crate::doctor::Topic;
 use crate::doctor::case::Case;
 use crate::doctor::commands::words;
 use crate::doctor::draft::{Advice, Candidate, Draft, Kind};
-use crate::findings::{Level, ReportedFinding, reach};
 use crate::findings::kinds::{no_route, proxy_network};
+use crate::findings::{Finding, Level, reach};
+use docker_commands::unknown::Unknown;
 use from_stack::inputs::NODES_WITH_REQUESTS;
 use from_stack::specs::existing;
-use docker_commands::unknown::Unknown;
 
 pub(super) const KIND: Kind = Kind {
     code: "no-route",
@@ -36,13 +36,13 @@ pub(super) fn find(case: &Case<'_>) -> Vec<Draft> {
         &|_| false,
     );
     let findings = reach::of_services("", &services, true, &setup, &Unknown::default());
-    let is_present = |finding: &ReportedFinding| {
+    let is_present = |finding: &Finding| {
         finding.level == Level::Problem
             || finding.level == Level::Warning
                 && (finding.code == proxy_network::KIND.code
                     || no_route::is_about_middleware(finding, &services))
     };
-    let draft = |finding: ReportedFinding| {
+    let draft = |finding: Finding| {
         let mut draft = KIND.draft(&Vec::new());
         draft.row.level = finding.level;
         draft.row.text = finding.text.clone();

@@ -2,8 +2,8 @@
 //!
 //! A [`Kind`] lists all that its error can mean, for the manual and for pasted text. Each kind with a cause that presumes a
 //! setting has a function here, unless its own file always replaces that cause.
-use dumps::history::{ServiceHistory, TaskRecord};
 use docker_api::{PortConfig, TaskSpec};
+use dumps::history::{ServiceHistory, TaskRecord};
 
 use super::{exits, filters, hosts, mounts, ports, starts, stuck};
 use crate::doctor::case::Case;

@@ -1,15 +1,15 @@
 //! Nodes that are Ready, but keep losing their tasks.
 use std::time::Duration;
 
-use sim_core::model::TaskState;
 use docker_api::Node;
+use sim_core::model::TaskState;
 
 use crate::doctor::case::{Case, DAY};
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::{Repair, Topic};
 use crate::findings::Level;
-use from_stack::words::{age, distinct, list};
 use dumps::objects::is_active;
+use from_stack::words::{age, distinct, list};
 
 pub(super) const KIND: Kind = Kind {
     code: "node-loses-tasks",

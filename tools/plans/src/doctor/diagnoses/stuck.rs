@@ -1,7 +1,7 @@
 //! Tasks that stay in a state before Running although no filter of the scheduler is in their way.
-use sim_core::model::obstacle::{Obstacle, ObstacleKind};
-use sim_core::model::TaskState;
 use docker_api::Network;
+use sim_core::model::TaskState;
+use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 
 use crate::doctor::Topic;
 use crate::doctor::draft::{Advice, Draft, Kind};

@@ -1,21 +1,21 @@
 //! Networks without a free address.
+use docker_api::Network;
+use dumps::Dump;
 use dumps::errors::ErrorClass;
 use dumps::history::ServiceHistory;
 use dumps::objects::{VXLAN_OPTION, unused_name};
-use dumps::Dump;
-use sim_core::model::obstacle::Obstacle;
 use sim_core::kernel::SortedSet;
+use sim_core::model::obstacle::Obstacle;
 use sim_core::model::{PublishMode, TaskState};
-use docker_api::Network;
 
 use crate::doctor::Topic;
 use crate::doctor::case::Case;
 use crate::doctor::commands::words;
 use crate::doctor::draft::{Advice, Candidate, Draft, Kind};
 use crate::doctor::group::Group;
+use docker_commands::api::convert::address_range;
 use from_stack::dump::{Digests, has_digest, with_digests};
 use from_stack::words::{distinct, list, variable_name};
-use docker_commands::api::convert::address_range;
 
 pub(super) const KIND: Kind = Kind {
     code: "subnet-full",
@@ -33,11 +33,8 @@ pub(super) const KIND: Kind = Kind {
 pub(super) fn full<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<(&'a Network, u64)> {
     let mut attached = case.dump.networks.iter().filter(|network| is_attached(case, service, network));
     attached.find_map(|network| {
-        let bits = network
-            .ipam
-            .config
-            .iter()
-            .filter_map(|pool| 32_u8.checked_sub(address_range(&pool.subnet)?.1));
+        let bits =
+            network.ipam.config.iter().filter_map(|pool| 32_u8.checked_sub(address_range(&pool.subnet)?.1));
         let usable: u64 = bits.map(|bits| (1_u64 << bits).saturating_sub(3)).sum();
         let services: Vec<_> =
             case.services.iter().filter(|member| is_attached(case, member, network)).collect();

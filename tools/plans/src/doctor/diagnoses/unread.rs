@@ -1,7 +1,7 @@
 //! An engine that does not answer, for everything or for a part of the cluster.
-use dumps::unread::Part;
+use docker_api::{Node, Task};
 use dumps::history::ServiceHistory;
-use docker_api::{Task, Node};
+use dumps::unread::Part;
 
 use crate::doctor::Topic;
 use crate::doctor::case::{Case, wanted};

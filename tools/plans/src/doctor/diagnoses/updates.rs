@@ -3,9 +3,9 @@ use std::time::Duration;
 
 use dumps::errors::ErrorClass;
 use dumps::history::{ServiceHistory, TaskRecord};
-use sim_core::record::restart_loops::RestartLoop;
 use sim_core::model::obstacle::ObstacleKind;
 use sim_core::model::{TaskState, UpdateState};
+use sim_core::record::restart_loops::RestartLoop;
 
 use super::{kinds, rollback};
 use crate::doctor::case::Case;
@@ -13,8 +13,8 @@ use crate::doctor::draft::{Advice, Candidate, Draft, Kind};
 use crate::doctor::group::image;
 use crate::doctor::{Topic, whole_errors};
 use crate::findings::Level;
-use from_stack::words::age;
 use dumps::objects::is_active;
+use from_stack::words::age;
 
 pub(super) const PAUSED: Kind = Kind {
     code: "update-paused",
@@ -133,8 +133,7 @@ pub(super) fn find<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<
         if service.tasks().filter(|task| task.is_current && task.state == TaskState::Failed).count() < 2 {
             let resume = Candidate::new(resume, [case.update(service, flags)]);
             let name = service.name().to_owned();
-            let resume = resume
-                .changing(move |setup| drop(setup.initial_state.failures.remove(&name)));
+            let resume = resume.changing(move |setup| drop(setup.initial_state.failures.remove(&name)));
             draft
                 .candidates
                 .insert(0, Candidate { assumes_success: true, ..resume.assuming("no further task fails") });
@@ -147,8 +146,7 @@ pub(super) fn find<'a>(case: &Case<'a>, service: &ServiceHistory<'a>) -> Option<
 /// What a stalled update waits for, if its old tasks show that.
 fn awaited(case: &Case<'_>, service: &ServiceHistory<'_>) -> Option<ObstacleKind> {
     let is_unavailable = |task: &TaskRecord<'_>| {
-        task.is_on_lost_node
-            || case.node(&task.task.node_id).is_some_and(|node| !is_active(node))
+        task.is_on_lost_node || case.node(&task.task.node_id).is_some_and(|node| !is_active(node))
     };
     let mut old = service.tasks().filter(|task| !task.is_current && !task.state.is_terminal());
     if old.clone().any(|task| !task.is_live() && !task.is_on_lost_node) {

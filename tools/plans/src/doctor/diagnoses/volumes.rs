@@ -1,11 +1,11 @@
 //! Replicas that run without their earlier data, or write to the same files.
+use docker_api::Node;
 use dumps::history::{ReplicaHistory, ServiceHistory, TaskRecord, is_away};
 use dumps::secrets::Secret;
 use scenarios::{Cluster, known_images};
-use sim_core::record::restart_loops::LOOP_LENGTH_MIN;
-use sim_core::model::{unix_path, DataCertainty, Storage, TaskState};
 use sim_core::model::setup::SecondWriter;
-use docker_api::Node;
+use sim_core::model::{DataCertainty, Storage, TaskState, unix_path};
+use sim_core::record::restart_loops::LOOP_LENGTH_MIN;
 
 use super::rollback;
 use crate::doctor::case::{Case, DAY, MOVE_AGE_MAX};
@@ -14,9 +14,9 @@ use crate::doctor::draft::{Advice, Candidate, Draft, Kind};
 use crate::doctor::group::image;
 use crate::doctor::{Topic, shell};
 use crate::findings::Level;
+use dumps::objects::is_active;
 use from_stack::specs::starts_first;
 use from_stack::words::{distinct, grouped, list};
-use dumps::objects::is_active;
 
 pub(super) const KIND: Kind = Kind {
     code: "data-left-behind",

@@ -1,6 +1,6 @@
 //! A file accepts something that cannot be accepted.
 use crate::findings::accept::{AcceptanceError, KEYS};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Finding, Kind, Level, Topic};
 
 pub(crate) const KIND: Kind = Kind {
     code: "accept-ignored",
@@ -10,7 +10,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| evidence.accepted.mistakes.iter().map(finding).collect(),
 };
 
-fn finding((service, error): &(Option<String>, AcceptanceError)) -> ReportedFinding {
+fn finding((service, error): &(Option<String>, AcceptanceError)) -> Finding {
     let owner = service.as_deref().unwrap_or("the stack");
     let error = error.to_string();
     let end = if error.ends_with('?') { "" } else { "." };

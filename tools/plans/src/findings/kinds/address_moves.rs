@@ -2,7 +2,7 @@
 use reports::plural;
 use sim_core::model::PublishMode;
 
-use crate::findings::{Kind, Level, ReportedFinding, Topic, how_often};
+use crate::findings::{Finding, Kind, Level, Topic, how_often};
 use from_stack::trial::{Runs, ServiceOutcome, ServicePlan};
 use from_stack::words::list;
 
@@ -16,11 +16,7 @@ pub(crate) const KIND: Kind = Kind {
 
 /// Reports a service that keeps a port in host mode, and leaves one node for another in some run. A stated load
 /// balancer finds the new node.
-fn moving_address(
-    runs: &Runs<'_>,
-    service: &ServicePlan,
-    outcomes: &[&ServiceOutcome],
-) -> Option<ReportedFinding> {
+fn moving_address(runs: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<Finding> {
     let first = outcomes.first()?;
     let [before, after] = [first.before.as_deref()?, first.after.as_deref()?].map(|spec| {
         let ports = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);

@@ -2,14 +2,14 @@
 use scenarios::health_checks;
 use shell::Call;
 use sim_core::kernel::SortIndirect;
-use sim_core::proxy::traefik::labels::TraefikLabels;
 use sim_core::model::{HostId, ServiceSpec, TransportProtocol};
+use sim_core::proxy::traefik::labels::TraefikLabels;
 
 use crate::findings::commands::{self, file_name};
 use crate::findings::configured::ConfiguredService;
 use crate::findings::reach::listening;
 use crate::findings::versions::printable_image;
-use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim, settings};
+use crate::findings::{Finding, Kind, Level, Statement, Topic, claim, settings};
 use from_stack::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
@@ -26,13 +26,13 @@ pub(crate) const KIND: Kind = Kind {
 /// The names by which a container reaches itself.
 const LOCAL_HOSTS: [&str; 3] = ["localhost:", "127.0.0.1:", "0.0.0.0:"];
 
-pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<ReportedFinding> {
+pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Finding> {
     services.iter().filter_map(find).collect()
 }
 
 /// Reports the first rule that the health check breaks. Each rule returns the words that follow "The health check of
 /// NAME".
-fn find(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
+fn find(service: &ConfiguredService<'_>) -> Option<Finding> {
     let (command, has_shell) = commands::check(service.container())?;
     let (subject, level, predicate) = shell_syntax_without_shell(service, command, has_shell)
         .map(|(level, predicate)| ("syntax", level, predicate))

@@ -5,7 +5,7 @@ use sim_core::model::ContainerSpec;
 
 use crate::findings::commands::disables_check;
 use crate::findings::configured::ConfiguredService;
-use crate::findings::{Kind, Level, ReportedFinding, Topic, settings};
+use crate::findings::{Finding, Kind, Level, Topic, settings};
 use from_stack::specs::check_always_passes;
 use from_stack::words::span;
 
@@ -22,12 +22,12 @@ pub(crate) const KIND: Kind = Kind {
 /// A check that gives up this late leaves most programs enough time, whatever it was before.
 const AMPLE_TIMEOUT: SimDuration = SimDuration::from_secs(60);
 
-pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<ReportedFinding> {
+pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Finding> {
     services.iter().filter_map(|service| enabled_again(service).or_else(|| gives_up_early(service))).collect()
 }
 
 /// Reports that the health check of the image is no longer disabled.
-fn enabled_again(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
+fn enabled_again(service: &ConfiguredService<'_>) -> Option<Finding> {
     let name = service.name;
     let container = service.container();
     let uses_image_check = container.health.as_ref().is_none_or(|health| health.test.is_empty());
@@ -38,7 +38,7 @@ fn enabled_again(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
 }
 
 /// Reports a check that gives up before a known image has started, or much sooner than the old check.
-fn gives_up_early(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
+fn gives_up_early(service: &ConfiguredService<'_>) -> Option<Finding> {
     let name = service.name;
     let container = service.container();
     if check_always_passes(service.context.setup, service.after) {

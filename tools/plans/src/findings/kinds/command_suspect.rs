@@ -1,7 +1,6 @@
 //! A command is written for a shell that does not read it.
-use crate::findings::commands;
 use crate::findings::configured::ConfiguredService;
-use crate::findings::{Kind, Level, ReportedFinding, Topic, settings};
+use crate::findings::{Finding, Kind, Level, Topic, commands, settings};
 
 pub(crate) const KIND: Kind = Kind {
     code: "command-suspect",
@@ -13,11 +12,11 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| settings::in_plan(evidence, rule),
 };
 
-pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<ReportedFinding> {
+pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Finding> {
     services.iter().filter_map(find).collect()
 }
 
-fn find(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
+fn find(service: &ConfiguredService<'_>) -> Option<Finding> {
     let container = service.container();
     let words = commands::words(container);
     if commands::script_at(&words).is_none() && words.iter().any(|word| keeps_quotes(word)) {

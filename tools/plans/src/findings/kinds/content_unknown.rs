@@ -1,7 +1,7 @@
 //! The plan cannot tell if a secret or config has changed.
 use sim_core::model::FileKind;
 
-use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Evidence, Finding, Kind, Level, Topic};
 use from_stack::inputs::Prepared;
 use from_stack::words::{key, list, plain};
 
@@ -16,7 +16,7 @@ pub(crate) const KIND: Kind = Kind {
     find,
 };
 
-fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+fn find(evidence: &Evidence<'_>) -> Vec<Finding> {
     let Prepared { unknown_files, gaps, deploy, .. } = evidence.runs.prepared;
     let mut findings = Vec::new();
     for kind in FileKind::ALL {

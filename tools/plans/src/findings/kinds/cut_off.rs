@@ -4,7 +4,7 @@ use scenarios::sites::Way;
 
 use crate::findings::reach::shown::{self, CutOff};
 use crate::findings::reach::{self, variable};
-use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Evidence, Finding, Kind, Level, Topic};
 use from_stack::inputs::Prepared;
 use from_stack::trial::{Cause, DeclaredIn};
 
@@ -20,14 +20,14 @@ pub(crate) const KIND: Kind = Kind {
     find,
 };
 
-fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+fn find(evidence: &Evidence<'_>) -> Vec<Finding> {
     let prepared = evidence.runs.prepared;
     let mut cuts = shown::cut_off(evidence.runs);
     cuts.retain(|cut| cut.way.declared_in == DeclaredIn::Both);
     if cuts.is_empty() {
         return Vec::new();
     }
-    let mut rule_findings: Vec<ReportedFinding> =
+    let mut rule_findings: Vec<Finding> =
         reach::CHECKS.iter().flat_map(|check| reach::in_plan(evidence, *check)).collect();
     rule_findings.retain(|finding| finding.level != Level::Note);
     cuts.retain(|cut| !rule_findings.iter().any(|other| explains(other, cut)));
@@ -35,7 +35,7 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
 }
 
 /// True if `other`, a finding of another kind, already says why the way is cut off.
-fn explains(other: &ReportedFinding, cut: &CutOff<'_>) -> bool {
+fn explains(other: &Finding, cut: &CutOff<'_>) -> bool {
     let source = &cut.way.source;
     // A broken proxy and a conflict of names concern several services.
     let concerns_several_services =
@@ -51,7 +51,7 @@ fn explains(other: &ReportedFinding, cut: &CutOff<'_>) -> bool {
 
 /// The finding for a route or call that is cut off. `None` if the failure may come from a value that the plan does not
 /// know.
-fn finding(cut: &CutOff<'_>, prepared: &Prepared) -> Option<ReportedFinding> {
+fn finding(cut: &CutOff<'_>, prepared: &Prepared) -> Option<Finding> {
     let source = &cut.way.source;
     let service =
         |name: &str| prepared.deploy.services.iter().find(|create| reach::full_name(create) == name);

@@ -5,7 +5,7 @@ use sim_core::model::setup::SecondWriter;
 
 use crate::findings::data::first_harm;
 use crate::findings::deployed::{self, DeployedService};
-use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic};
+use crate::findings::{Finding, Kind, Level, Proof, Topic};
 use from_stack::specs::replicas;
 
 pub(crate) const KIND: Kind = Kind {
@@ -19,7 +19,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Option<Finding> {
     let finding = first_harm(&KIND, service.plan, &service.outcomes, describe_harm, Proof::DataDamaged)?
         .at_keys(&["deploy"]);
     let lost_lock = service

@@ -5,7 +5,7 @@ use super::data_unusable;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::{DataMount, contains, is_same_volume};
 use crate::findings::versions::{is_same_repository, printable_image};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Finding, Kind, Level, Topic};
 
 pub(crate) const KIND: Kind = Kind {
     code: "data-not-checked",
@@ -19,7 +19,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-pub(super) fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+pub(super) fn find(service: &DeployedService<'_>) -> Option<Finding> {
     let before = service.before?;
     let (old, new) = service.images()?;
     if is_database_tool(service) || !service.may_have_data() || data_unusable::find(service).is_some() {

@@ -3,7 +3,7 @@ use sim_core::model::setup::SecondWriter;
 
 use super::starts_without_data;
 use crate::findings::deployed::{self, DeployedService};
-use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
+use crate::findings::{Finding, Kind, Level, Topic, claim};
 use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
@@ -18,7 +18,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Option<Finding> {
     let name = service.name;
     let container = service.container();
     let data_behaviour = service.data_behaviour(service.after)?;

@@ -7,7 +7,7 @@ use crate::findings::data::{first_harm, has_shown};
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::Place;
 use crate::findings::versions::{is_same_repository, printable_image};
-use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, Witness};
+use crate::findings::{Finding, Kind, Level, Proof, Topic, Witness};
 use from_stack::trial::End;
 
 pub(crate) const KIND: Kind = Kind {
@@ -20,7 +20,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-pub(super) fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+pub(super) fn find(service: &DeployedService<'_>) -> Option<Finding> {
     let mut finding = match service.images().zip(unreadable_place(service)) {
         Some(((old, new), place)) => {
             version_finding(service, &printable_image(old), &printable_image(new), &place)
@@ -41,7 +41,7 @@ pub(super) fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
 
 /// Reports that the image `new` cannot read what the image `old` has written to `place`. It is only a warning if the
 /// data may have been converted, or never written.
-fn version_finding(service: &DeployedService<'_>, old: &str, new: &str, place: &Place) -> ReportedFinding {
+fn version_finding(service: &DeployedService<'_>, old: &str, new: &str, place: &Place) -> Finding {
     let name = service.name;
     let finding = if service.is_resumed() {
         let text =

@@ -1,10 +1,10 @@
 //! A service gets settings with which its tasks have failed before.
-use sim_core::model::initial_state::FailureScope;
 use sim_core::model::ServiceSpec;
+use sim_core::model::initial_state::FailureScope;
 
-use from_stack::fields::Field;
 use crate::findings::deployed::{self, DeployedService};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Finding, Kind, Level, Topic};
+use from_stack::fields::Field;
 use from_stack::inputs::releases::{FailedRelease, Releases, changes};
 use from_stack::words::list;
 
@@ -16,7 +16,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Option<Finding> {
     let releases = service.prepared.releases.get(&service.after.annotations.name)?;
     let current_spec = service.current_spec()?;
     let new = service.after;

@@ -1,5 +1,5 @@
 //! New tasks fail on some nodes, until the scheduler puts them on others.
-use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, how_often, rollout};
+use crate::findings::{Finding, Kind, Level, Topic, causes, how_often, rollout};
 use from_stack::trial::{End, Runs, ServiceOutcome, ServicePlan, TaskEnd};
 
 pub(crate) const KIND: Kind = Kind {
@@ -10,7 +10,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| evidence.each_service(find),
 };
 
-fn find(_: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<ReportedFinding> {
+fn find(_: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<Finding> {
     let has_failed =
         |run: &&ServiceOutcome| !run.ended_on.is_empty() && run.task_end != Some(TaskEnd::Completed);
     let failed: Vec<&ServiceOutcome> = outcomes.iter().copied().filter(has_failed).collect();

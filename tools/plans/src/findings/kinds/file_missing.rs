@@ -1,5 +1,5 @@
 //! A config names a file that does not exist, and that the old files did not need.
-use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Evidence, Finding, Kind, Level, Topic};
 use from_stack::inputs::MissingFile;
 use from_stack::words::plain;
 
@@ -11,7 +11,7 @@ pub(crate) const KIND: Kind = Kind {
     find,
 };
 
-fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+fn find(evidence: &Evidence<'_>) -> Vec<Finding> {
     let finding = |MissingFile { config, file }: &MissingFile| {
         let text = format!("The file {} of the config {} does not exist.", plain(file), plain(config));
         let reason = "Docker refuses the deployment unless a script creates the file first.";

@@ -2,7 +2,7 @@
 use reports::counted;
 use sim_core::model::command::ResolveImage;
 
-use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Evidence, Finding, Kind, Level, Topic};
 use from_stack::trial::{Action, ServicePlan};
 use from_stack::words::list;
 
@@ -16,7 +16,7 @@ pub(crate) const KIND: Kind = Kind {
 
 /// Reports the tasks that would be replaced if `latest` has moved in the registry. Only plans against a dump have
 /// this finding.
-fn floating_tags(&Evidence { runs, services, .. }: &Evidence<'_>) -> Option<ReportedFinding> {
+fn floating_tags(&Evidence { runs, services, .. }: &Evidence<'_>) -> Option<Finding> {
     if runs.prepared.basis.cluster.is_none() || runs.prepared.deploy.resolve_image != ResolveImage::Always {
         return None;
     }

@@ -7,7 +7,7 @@ use sim_core::model::setup::image_name;
 
 use crate::findings::configured::ConfiguredService;
 use crate::findings::versions::printable_image;
-use crate::findings::{Kind, Level, ReportedFinding, Topic, claim, settings};
+use crate::findings::{Finding, Kind, Level, Topic, claim, settings};
 
 pub(crate) const KIND: Kind = Kind {
     code: "image-of-client",
@@ -19,11 +19,11 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| settings::in_plan(evidence, rule),
 };
 
-pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<ReportedFinding> {
+pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Finding> {
     services.iter().filter_map(find).collect()
 }
 
-fn find(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
+fn find(service: &ConfiguredService<'_>) -> Option<Finding> {
     let (setup, image) = (service.context.setup, &service.container().image);
     let origin = local_image(service.after, setup);
     // The runs show what an image does that `--images` says is missing.

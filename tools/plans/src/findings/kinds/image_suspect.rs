@@ -8,7 +8,7 @@ use super::{data_not_checked, data_unusable};
 use crate::findings::commands::{self, file_name};
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::versions::{Version, is_same_repository, printable_image};
-use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Evidence, Finding, Kind, Level, Topic};
 use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
@@ -25,7 +25,7 @@ pub(crate) const KIND: Kind = Kind {
 const FLOATING_TAGS: [&str; 10] =
     ["", "latest", "dev", "develop", "edge", "main", "master", "nightly", "stable", "test"];
 
-fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+fn find(evidence: &Evidence<'_>) -> Vec<Finding> {
     let services = deployed::all(evidence);
     let findings = services.iter().filter_map(|service| {
         takes_image_of_sibling(service, &services)
@@ -40,7 +40,7 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
 fn takes_image_of_sibling(
     service: &DeployedService<'_>,
     services: &[DeployedService<'_>],
-) -> Option<ReportedFinding> {
+) -> Option<Finding> {
     let old = &service.old_container()?.image;
     let new = &service.container().image;
     if !is_named_after(old, service.name)
@@ -72,10 +72,7 @@ fn is_named_after(image: &str, name: &str) -> bool {
 
 /// Reports a new service with the same image and settings as another one, although the other services with that image
 /// prefix each have an image named after them.
-fn duplicates_sibling(
-    service: &DeployedService<'_>,
-    services: &[DeployedService<'_>],
-) -> Option<ReportedFinding> {
+fn duplicates_sibling(service: &DeployedService<'_>, services: &[DeployedService<'_>]) -> Option<Finding> {
     let container = service.container();
     if service.before.is_some()
         || service.known_image().is_some()
@@ -112,7 +109,7 @@ fn duplicates_sibling(
 }
 
 /// Reports a new image reference that has lost its owner, is a downgrade, adds or drops a `v`, or has a floating tag.
-fn suspect_reference(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+fn suspect_reference(service: &DeployedService<'_>) -> Option<Finding> {
     let (old, new) = service.images()?;
     let is_reported_as_data_risk =
         data_not_checked::find(service).is_some_and(|finding| finding.level >= KIND.level);
@@ -172,7 +169,7 @@ fn suspect_reference(service: &DeployedService<'_>) -> Option<ReportedFinding> {
 
 /// Reports a service that keeps a tag which other services with its image leave. Known images are exempt: two
 /// databases may well have different versions.
-fn keeps_old_tag(service: &DeployedService<'_>, services: &[DeployedService<'_>]) -> Option<ReportedFinding> {
+fn keeps_old_tag(service: &DeployedService<'_>, services: &[DeployedService<'_>]) -> Option<Finding> {
     let image = &service.container().image;
     if service.before.is_none() || service.images().is_some() || service.known_image().is_some() {
         return None;

@@ -3,7 +3,7 @@ use sim_core::model::spec::ContainerOptions;
 use stacks::Stack;
 
 use crate::findings::configured::ConfiguredService;
-use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim, settings};
+use crate::findings::{Evidence, Finding, Kind, Level, Topic, claim, settings};
 use from_stack::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
@@ -37,7 +37,7 @@ const SIGNIFICANT_KEYS: [(&str, &str); 13] = [
     ("userns_mode", "its containers get the default of the engine"),
 ];
 
-pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<ReportedFinding> {
+pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Finding> {
     let Some(context) = services.first().map(|service| service.context) else { return Vec::new() };
     let keys = context.source.map(|source| source.stack.ignored_keys()).unwrap_or_default();
     let old_keys = context.was_stack.map(Stack::ignored_keys);
@@ -83,7 +83,7 @@ fn effect(service: &ConfiguredService<'_>, key: &str, is_added: bool) -> Option<
 }
 
 /// Reports the existing networks whose options the files change.
-fn of_networks(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+fn of_networks(evidence: &Evidence<'_>) -> Vec<Finding> {
     let finding = |(network, options): &(String, Vec<&'static str>)| {
         let name = plain(network);
         let options = list(options);

@@ -1,7 +1,7 @@
 //! A memory limit is below what the program takes.
 use crate::findings::configured::ConfiguredService;
 use crate::findings::versions::printable_image;
-use crate::findings::{Kind, Level, ReportedFinding, Topic, settings, causes, commands};
+use crate::findings::{Finding, Kind, Level, Topic, causes, commands, settings};
 use from_stack::specs::memory_limit;
 use from_stack::trial::exits::unseen_kill;
 use from_stack::words::memory;
@@ -18,11 +18,11 @@ pub(crate) const KIND: Kind = Kind {
 
 const SETTING: &str = "deploy.resources.limits.memory";
 
-pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<ReportedFinding> {
+pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Finding> {
     services.iter().filter_map(find).collect()
 }
 
-fn find(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
+fn find(service: &ConfiguredService<'_>) -> Option<Finding> {
     if service.is_unknown_setting(SETTING) {
         return None;
     }
@@ -35,7 +35,7 @@ fn find(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
 }
 
 /// Reports a `limit`, in bytes, that is at most half of the old one.
-fn halved_limit(service: &ConfiguredService<'_>, limit: i64) -> Option<ReportedFinding> {
+fn halved_limit(service: &ConfiguredService<'_>, limit: i64) -> Option<Finding> {
     let mut unknown = service.context.unknown.old_settings.iter();
     let is_known = !unknown.any(|setting| setting.service == service.name && setting.path == SETTING);
     let old = memory_limit(service.before?).filter(|old| is_known && limit <= old / 2)?;
@@ -53,7 +53,7 @@ fn halved_limit(service: &ConfiguredService<'_>, limit: i64) -> Option<ReportedF
 }
 
 /// Reports a `limit`, in bytes, that the Java heap fills, or that is below the need of a known image.
-fn below_need(service: &ConfiguredService<'_>, limit: i64) -> Option<ReportedFinding> {
+fn below_need(service: &ConfiguredService<'_>, limit: i64) -> Option<Finding> {
     let container = service.container();
     let values = commands::variables(container).map(|(_, value)| value).chain(commands::words(container));
     let heap = values.flat_map(str::split_whitespace).filter_map(java_heap_bytes).max();

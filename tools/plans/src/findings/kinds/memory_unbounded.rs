@@ -4,7 +4,7 @@ use scenarios::profile::names::has_word;
 
 use crate::findings::commands::{self, file_name};
 use crate::findings::configured::ConfiguredService;
-use crate::findings::{Kind, Level, ReportedFinding, Topic, claim, settings};
+use crate::findings::{Finding, Kind, Level, Topic, claim, settings};
 use from_stack::specs::memory_limit;
 
 pub(crate) const KIND: Kind = Kind {
@@ -18,11 +18,11 @@ pub(crate) const KIND: Kind = Kind {
 /// The first version without a fixed default heap.
 const AUTOMATIC_HEAP: (u32, u32) = (7, 11);
 
-pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<ReportedFinding> {
+pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Finding> {
     services.iter().filter_map(find).collect()
 }
 
-fn find(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
+fn find(service: &ConfiguredService<'_>) -> Option<Finding> {
     service.known_image().filter(|image| image.name() == "elasticsearch")?;
     let container = service.container();
     let mut numbers = tag_of(&container.image).split(['.', '-']).map_while(|part| part.parse::<u32>().ok());

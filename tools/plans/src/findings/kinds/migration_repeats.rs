@@ -5,7 +5,7 @@ use sim_core::model::setup::image_name;
 
 use crate::findings::commands::{self, file_name};
 use crate::findings::configured::ConfiguredService;
-use crate::findings::{Kind, Level, ReportedFinding, Topic, claim, settings};
+use crate::findings::{Finding, Kind, Level, Topic, claim, settings};
 use from_stack::specs::{replicas, restarts_always};
 
 pub(crate) const KIND: Kind = Kind {
@@ -30,11 +30,11 @@ const MIGRATION_COMMANDS: [[&str; 2]; 5] = [
 const SERVER_WORDS: [&str; 10] =
     ["consume", "daemon", "runserver", "serve", "server", "sleep", "start", "tail", "watch", "worker"];
 
-pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<ReportedFinding> {
+pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Finding> {
     services.iter().filter_map(find).collect()
 }
 
-fn find(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
+fn find(service: &ConfiguredService<'_>) -> Option<Finding> {
     let is_unknown = |path: &&str| service.is_unknown_setting(&format!("deploy.{path}"));
     let is_restarted = restarts_always(service.after)
         && replicas(service.after) != Some(0)

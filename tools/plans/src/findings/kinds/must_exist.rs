@@ -5,7 +5,7 @@ use sim_core::model::command::{ServiceCreate, StackDeploy};
 
 use crate::findings::deployed::earlier_services;
 use crate::findings::places::is_external;
-use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Evidence, Finding, Kind, Level, Topic};
 use from_stack::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
@@ -23,7 +23,7 @@ const VOLUME: &str = "volume";
 /// The networks that every engine has.
 const BUILT_IN: [&str; 3] = ["host", "bridge", "none"];
 
-fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+fn find(evidence: &Evidence<'_>) -> Vec<Finding> {
     let prepared = evidence.runs.prepared;
     let mut old: SortedSet<(&str, &str)> = earlier_services(prepared).flat_map(volumes).collect();
     if let Some(was) = &prepared.was {

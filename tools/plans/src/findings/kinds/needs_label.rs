@@ -3,7 +3,7 @@ use scenarios::suggest::closest;
 use sim_core::kernel::SortedSet;
 
 use crate::findings::deployed::{self, DeployedService};
-use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Evidence, Finding, Kind, Level, Topic};
 use from_stack::inputs::assumed::{added, is_assumed, wanted};
 use from_stack::words::list;
 
@@ -18,7 +18,7 @@ pub(crate) const KIND: Kind = Kind {
     find,
 };
 
-fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+fn find(evidence: &Evidence<'_>) -> Vec<Finding> {
     let prepared = evidence.runs.prepared;
     let Some(was) = prepared.was.as_ref().filter(|_| prepared.basis.cluster.is_none()) else {
         return Vec::new();
@@ -30,7 +30,7 @@ fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
 }
 
 /// Reports the assumed node labels that a service newly needs. `known` has the labels that the old files need.
-fn new_labels(service: &DeployedService<'_>, known: &[&str]) -> Option<ReportedFinding> {
+fn new_labels(service: &DeployedService<'_>, known: &[&str]) -> Option<Finding> {
     let name = service.name;
     let after = service.outcomes[0].after.as_deref()?;
     let added = added(service.before, after);

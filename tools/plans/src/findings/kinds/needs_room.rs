@@ -2,7 +2,7 @@
 use sim_core::model::ServiceSpec;
 
 use crate::findings::deployed::{self, DeployedService};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Finding, Kind, Level, Topic};
 use from_stack::inputs::assumed::usual_resources;
 use from_stack::words::{cpus, list, memory};
 
@@ -16,7 +16,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Option<Finding> {
     let reserved = |spec: Option<&ServiceSpec>| {
         spec.and_then(|spec| spec.task.resources.as_ref()?.reservations.clone()).unwrap_or_default()
     };

@@ -1,9 +1,9 @@
 //! A service never gets all its tasks.
 use reports::{counted, plural};
-use sim_core::record::restart_loops::RestartLoop;
 use sim_core::model::UpdateState;
+use sim_core::record::restart_loops::RestartLoop;
 
-use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, causes, claim, rollout};
+use crate::findings::{Finding, Kind, Level, Proof, Topic, causes, claim, rollout};
 use from_stack::specs::{end_of_loop, replicas};
 use from_stack::trial::{Blockage, End, Runs, ServiceOutcome, ServicePlan, TaskEnd};
 
@@ -15,7 +15,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| evidence.each_service(find),
 };
 
-fn find(runs: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<ReportedFinding> {
+fn find(runs: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<Finding> {
     let (first, frequency) =
         rollout::first_failure(outcomes, |end| matches!(end, End::Stuck(_) | End::Exits(..)))?;
     let name = &service.name;
@@ -53,7 +53,7 @@ fn exits_finding(
     restart_loop: Option<RestartLoop>,
     error: Option<&str>,
     frequency: &str,
-) -> ReportedFinding {
+) -> Finding {
     let name = &service.name;
     let is_unhealthy = run.task_end == Some(TaskEnd::Unhealthy);
     let (predicate, rest) = match restart_loop {
@@ -88,7 +88,7 @@ fn stuck_finding(
     run: &ServiceOutcome,
     blockage: &Blockage,
     frequency: &str,
-) -> ReportedFinding {
+) -> Finding {
     let name = &service.name;
     let is_update_stuck = is_update(service, run)
         && run.update != Some(UpdateState::Completed)

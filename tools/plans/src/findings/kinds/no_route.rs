@@ -3,18 +3,18 @@ mod dependents;
 mod hosts;
 mod middlewares;
 
-use reports::proxy_sentence;
 use dumps::secrets::{is_readable_label, readable_name};
-use sim_core::proxy::traefik::keys::{ENABLE, PORT, Section, Spelling};
-use sim_core::proxy::traefik::labels::TraefikLabels;
+use reports::proxy_sentence;
 use sim_core::kernel::SortedSet;
 use sim_core::model::ProxyProblem;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::ProxyKind;
+use sim_core::proxy::traefik::keys::{ENABLE, PORT, Section, Spelling};
+use sim_core::proxy::traefik::labels::TraefikLabels;
 use sim_core::proxy::{DeclaredRoute, RouteKind};
 
 use crate::findings::reach::{self, LabelPlace, Layout, Proxy, Routed, in_labels, listening};
-use crate::findings::{Failing, Kind, Level, ReportedFinding, Statement, Topic, claim};
+use crate::findings::{Failing, Finding, Kind, Level, Statement, Topic, claim};
 use from_stack::inputs::labels;
 use from_stack::words::list;
 
@@ -32,7 +32,7 @@ pub(crate) const KIND: Kind = Kind {
 /// The problems that the proxy reports for a name that nothing defines.
 const MISSING: [ProxyProblem; 2] = [ProxyProblem::MissingReference, ProxyProblem::MissingProvider];
 
-pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
+pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<Finding> {
     let definitions = middlewares::Definitions::of(before, after);
     let mut findings = Vec::new();
     for routed in after.routed.iter().filter(|routed| routed.is_enabled()) {
@@ -58,7 +58,7 @@ fn subject(problem: ProxyProblem, culprit: &str) -> String {
 }
 
 /// True if a finding is about a middleware that one of these services uses.
-pub(crate) fn is_about_middleware(finding: &ReportedFinding, services: &[&ServiceCreate]) -> bool {
+pub(crate) fn is_about_middleware(finding: &Finding, services: &[&ServiceCreate]) -> bool {
     let uses = |service: &&ServiceCreate| {
         [LabelPlace::Service, LabelPlace::Containers].into_iter().any(|place| {
             let labels = TraefikLabels::of(place.labels(service));
@@ -80,7 +80,7 @@ struct RouteCheck<'a> {
 
 impl RouteCheck<'_> {
     /// The first flaw of the labels and all missing middlewares, or else a missing certificate resolver.
-    fn findings(&self, definitions: &middlewares::Definitions<'_>) -> Vec<ReportedFinding> {
+    fn findings(&self, definitions: &middlewares::Definitions<'_>) -> Vec<Finding> {
         let routed = self.routed;
         let first_flaw = self
             .misspelt()
@@ -109,7 +109,7 @@ impl RouteCheck<'_> {
         subject: &str,
         label: &str,
         texts: (impl Into<Statement>, String),
-    ) -> Option<ReportedFinding> {
+    ) -> Option<Finding> {
         Some(
             self.layout
                 .finding(&KIND, level, self.routed.service, &self.routed.place.keys(label), texts)
@@ -128,7 +128,7 @@ impl RouteCheck<'_> {
     }
 
     /// Reports a label that looks like a misspelling of one of Traefik's.
-    fn misspelt(&self) -> Option<ReportedFinding> {
+    fn misspelt(&self) -> Option<Finding> {
         let traefik_labels = (self.proxy.kind == ProxyKind::Traefik).then_some(self.routed.labels());
         let (label, intended) =
             labels::misspelt(traefik_labels?).filter(|(label, _)| !self.layout.is_unknown(label))?;
@@ -140,7 +140,7 @@ impl RouteCheck<'_> {
 
     /// Reports routes that are in the labels of the containers, and not in `deploy.labels`.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
-    fn misplaced(&self) -> Option<ReportedFinding> {
+    fn misplaced(&self) -> Option<Finding> {
         let RouteCheck { routed, proxy, name, .. } = self;
         let is_in_doubt = match routed.place {
             LabelPlace::Service => self.routes().is_empty() && !routed.misplaced.routes.is_empty(),
@@ -170,7 +170,7 @@ impl RouteCheck<'_> {
     }
 
     /// Reports labels for another major version of Traefik, and labels for Traefik 1 without a port.
-    fn other_version(&self) -> Option<ReportedFinding> {
+    fn other_version(&self) -> Option<Finding> {
         let route = self.routes().first()?;
         let name = &self.name;
         let [has_v1_labels, has_v2_labels] =
@@ -199,7 +199,7 @@ impl RouteCheck<'_> {
     /// Turns what the proxy logs into a finding with a remedy. `culprit` is the name, label or value in the log line.
     /// `None` if the problem belongs to another kind of finding, or may come from an unknown value.
     #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
-    fn explain_notice(&self, problem: ProxyProblem, culprit: &str) -> Option<ReportedFinding> {
+    fn explain_notice(&self, problem: ProxyProblem, culprit: &str) -> Option<Finding> {
         let RouteCheck { layout, routed, proxy, name, .. } = self;
         let has_labels = routed.has_route(RouteKind::Http) || !routed.declared.middlewares.is_empty();
         let is_unknown =
@@ -384,7 +384,7 @@ impl RouteCheck<'_> {
 
     /// Reports routers without `traefik.enable` if the settings of the proxy are unknown, and the old labels or other
     /// services suggest that it is needed.
-    fn enable_lost(&self) -> Option<ReportedFinding> {
+    fn enable_lost(&self) -> Option<Finding> {
         let route = self
             .routes()
             .first()
@@ -401,7 +401,7 @@ impl RouteCheck<'_> {
     }
 
     /// Reports a rule in the syntax of Traefik 2 if the proxy is Traefik 3, or may be.
-    fn old_syntax(&self) -> Option<ReportedFinding> {
+    fn old_syntax(&self) -> Option<Finding> {
         let route = self
             .routes()
             .iter()
@@ -425,7 +425,7 @@ impl RouteCheck<'_> {
     }
 
     /// Reports a router whose certificate resolver the proxy is known to lack.
-    fn missing_resolver(&self) -> Option<ReportedFinding> {
+    fn missing_resolver(&self) -> Option<Finding> {
         let known = self.proxy.is_known.then_some(&self.proxy.settings.resolvers)?;
         let is_missing = |name: &&String| !known.contains(name) && !self.layout.is_unknown(name);
         let (route, resolver) = self

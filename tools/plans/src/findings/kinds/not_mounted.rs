@@ -7,7 +7,7 @@ use crate::findings::commands::{self, file_name};
 use crate::findings::configured::ConfiguredService;
 use crate::findings::places::contains;
 use crate::findings::versions::is_same_repository;
-use crate::findings::{Kind, Level, ReportedFinding, Topic, settings};
+use crate::findings::{Finding, Kind, Level, Topic, settings};
 use from_stack::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
@@ -45,7 +45,7 @@ impl Provided<'_> {
 
 const MOUNT: &str = "mount";
 
-pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<ReportedFinding> {
+pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Finding> {
     services
         .iter()
         .filter_map(|service| names_missing_path(service).or_else(|| loses_files(service)))
@@ -139,7 +139,7 @@ fn is_declared(service: &ConfiguredService<'_>, secret: &str) -> bool {
 }
 
 /// Reports the values that name a path which the container does not get, in one finding.
-fn names_missing_path(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
+fn names_missing_path(service: &ConfiguredService<'_>) -> Option<Finding> {
     let name = service.name;
     let now = provided(service.container());
     if now.iter().any(|file| service.is_unknown(&file.target)) {
@@ -206,7 +206,7 @@ fn formerly_named<'a>(
 }
 
 /// Reports files that the service loses although its image, its command and its variables stay.
-fn loses_files(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
+fn loses_files(service: &ConfiguredService<'_>) -> Option<Finding> {
     let old = service.old_container()?;
     let new = service.container();
     let old_files = provided(old);

@@ -1,7 +1,7 @@
 //! Tasks run, but their program waits for good or hangs.
 use reports::{counted, plural};
 
-use crate::findings::{Kind, Level, ReportedFinding, Topic, causes, how_often};
+use crate::findings::{Finding, Kind, Level, Topic, causes, how_often};
 use from_stack::trial::{Runs, ServiceOutcome, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
@@ -12,7 +12,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| evidence.each_service(find),
 };
 
-fn find(runs: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<ReportedFinding> {
+fn find(runs: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<Finding> {
     // An outage without end is a finding of its own.
     let is_unreported =
         |run: &&ServiceOutcome| run.not_serving > 0 && (run.outage().is_zero() || !run.stays_down());

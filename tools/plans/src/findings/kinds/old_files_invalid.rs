@@ -1,5 +1,5 @@
 //! Docker refuses the old files, so they cannot be what runs now.
-use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Evidence, Finding, Kind, Level, Topic};
 use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
@@ -10,7 +10,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| find(evidence).into_iter().collect(),
 };
 
-fn find(evidence: &Evidence<'_>) -> Option<ReportedFinding> {
+fn find(evidence: &Evidence<'_>) -> Option<Finding> {
     let error = plain(evidence.runs.prepared.gaps.old_refusal.as_ref()?.trim_end_matches('.'));
     Some(KIND.finding(
         None,

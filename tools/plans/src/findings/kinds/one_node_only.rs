@@ -3,7 +3,7 @@ use scenarios::sites::published_ports;
 use sim_core::model::PublishMode;
 
 use crate::findings::deployed::{self, DeployedService};
-use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
+use crate::findings::{Finding, Kind, Level, Topic, claim};
 use from_stack::trial::Action;
 use from_stack::words::{list, plain};
 
@@ -16,7 +16,7 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 /// Reports a new service, or one with new constraints, for which a dump has only one eligible node.
-fn single_node(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+fn single_node(service: &DeployedService<'_>) -> Option<Finding> {
     let is_placed_anew = service.plan.action == Action::Create
         || service.plan.fields.iter().any(|field| field.path == "deploy.placement.constraints");
     if !is_placed_anew || service.prepared.basis.cluster.is_none() {

@@ -1,7 +1,7 @@
 //! Users of a service get no answer at all, or none of its tasks runs.
 use sim_core::kernel::SimDuration;
 
-use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, causes, how_often, rollout};
+use crate::findings::{Finding, Kind, Level, Proof, Topic, causes, how_often, rollout};
 use from_stack::specs::replicas;
 use from_stack::trial::{Action, End, Runs, ServiceOutcome, ServicePlan};
 use from_stack::words::{span, spans};
@@ -19,7 +19,7 @@ pub(super) fn outage(
     runs: &Runs<'_>,
     service: &ServicePlan,
     outcomes: &[&ServiceOutcome],
-) -> Option<ReportedFinding> {
+) -> Option<Finding> {
     // The tasks of a program that cannot read its data run again and again, so their gaps say nothing. Nor does an
     // outage that ends because a task has moved away from that data.
     let is_unmeasured = |run: &&ServiceOutcome| {

@@ -2,7 +2,7 @@
 use scenarios::profile::{Answer, Clue, Statement, data_of, local_paths};
 
 use crate::findings::configured::ConfiguredService;
-use crate::findings::{Kind, Level, ReportedFinding, Topic, settings};
+use crate::findings::{Finding, Kind, Level, Topic, settings};
 use from_stack::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
@@ -15,11 +15,11 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| settings::in_plan(evidence, rule),
 };
 
-pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<ReportedFinding> {
+pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Finding> {
     services.iter().filter_map(find).collect()
 }
 
-fn find(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
+fn find(service: &ConfiguredService<'_>) -> Option<Finding> {
     let setup = service.context.setup;
     let paths = local_paths(service.after, setup);
     let (Answer::Unclear, Clue::ClientPaths(sources)) = (paths.value, paths.clue) else { return None };

@@ -1,7 +1,7 @@
 //! An update fails and pauses.
 use sim_core::model::UpdateState;
 
-use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, claim, rollout};
+use crate::findings::{Finding, Kind, Level, Proof, Topic, claim, rollout};
 use from_stack::trial::{End, Runs, ServiceOutcome, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
@@ -12,7 +12,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| evidence.each_service(find),
 };
 
-fn find(runs: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<ReportedFinding> {
+fn find(runs: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<Finding> {
     let (first, frequency) = rollout::first_failure(outcomes, |end| *end == End::Paused)?;
     let name = &service.name;
     let survivors = rollout::survivors(service, first);

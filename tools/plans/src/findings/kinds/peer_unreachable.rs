@@ -7,8 +7,10 @@ use sim_core::model::command::{STACK_LABEL, ServiceCreate};
 use sim_core::model::spec::{Mount, MountKind};
 
 use crate::findings::reach::mentions::{self, Mention};
-use crate::findings::reach::{self, Layout, full_name, is_private, listening, networks, share_network, variable};
-use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim};
+use crate::findings::reach::{
+    self, Layout, full_name, is_private, listening, networks, share_network, variable,
+};
+use crate::findings::{Finding, Kind, Level, Statement, Topic, claim};
 use from_stack::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
@@ -32,7 +34,7 @@ struct Flaw {
     remedy: String,
 }
 
-pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
+pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<Finding> {
     let old = mentions::of(before);
     let mut earlier: SortedMap<(&str, &str), Vec<&Mention<'_>>> = SortedMap::new();
     for mention in &old {
@@ -42,7 +44,7 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
     for service in &after.services {
         stacks.entry(stack_of(service)).or_default().push(service);
     }
-    let mut findings: Vec<ReportedFinding> = Vec::new();
+    let mut findings: Vec<Finding> = Vec::new();
     // The index of the finding for each caller and subject.
     let mut reported: SortedMap<(&str, String), usize> = SortedMap::new();
     let mut explained = SortedSet::new();
@@ -334,7 +336,7 @@ impl MentionCheck<'_> {
 
 /// Reports a service that leaves an external network, or the last one that it shared with others. Files that the plan
 /// does not read may rely on that network.
-fn left_network(service: &ServiceCreate, before: &Layout<'_>, after: &Layout<'_>) -> Option<ReportedFinding> {
+fn left_network(service: &ServiceCreate, before: &Layout<'_>, after: &Layout<'_>) -> Option<Finding> {
     let old = before.service(full_name(service))?;
     let new_networks = networks(service);
     let left: Vec<&str> =
@@ -378,7 +380,7 @@ fn left_network(service: &ServiceCreate, before: &Layout<'_>, after: &Layout<'_>
 }
 
 /// Reports a service that loses an alias on a network that other stacks may use.
-fn lost_alias(service: &ServiceCreate, before: &Layout<'_>, after: &Layout<'_>) -> Option<ReportedFinding> {
+fn lost_alias(service: &ServiceCreate, before: &Layout<'_>, after: &Layout<'_>) -> Option<Finding> {
     let old = before.service(full_name(service)).filter(|_| !after.is_whole_cluster)?;
     let mut shared = old.networks.iter().filter(|old| !is_private(service, &old.network));
     let (network, alias) = shared.find_map(|old| {
@@ -401,7 +403,7 @@ fn lost_alias(service: &ServiceCreate, before: &Layout<'_>, after: &Layout<'_>) 
 }
 
 /// Reports a `DOCKER_HOST` that names a socket which no mount provides.
-fn missing_socket(service: &ServiceCreate, layout: &Layout<'_>) -> Option<ReportedFinding> {
+fn missing_socket(service: &ServiceCreate, layout: &Layout<'_>) -> Option<Finding> {
     fn normalized(path: &str) -> &str {
         path.strip_prefix("/var")
             .filter(|rest| rest.starts_with("/run"))

@@ -1,6 +1,6 @@
 //! A health check runs the placeholder that advice shows for a command that only the user knows.
 use crate::findings::configured::ConfiguredService;
-use crate::findings::{Kind, Level, ReportedFinding, Topic, settings};
+use crate::findings::{Finding, Kind, Level, Topic, settings};
 
 pub(crate) const KIND: Kind = Kind {
     code: "placeholder-check",
@@ -12,11 +12,11 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| settings::in_plan(evidence, rule),
 };
 
-pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<ReportedFinding> {
+pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Finding> {
     services.iter().filter_map(placeholder_check).collect()
 }
 
-fn placeholder_check(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
+fn placeholder_check(service: &ConfiguredService<'_>) -> Option<Finding> {
     service.container().health.as_ref().filter(|check| check.is_placeholder())?;
     let name = service.name;
     let text = format!(

@@ -4,7 +4,7 @@ use scenarios::sites::Way;
 use sim_core::kernel::SortedSet;
 use sim_core::model::{PublishMode, ServiceSpec, TransportProtocol};
 
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Finding, Kind, Level, Topic};
 use from_stack::trial::{DeclaredIn, End, Runs, ServiceOutcome, ServicePlan};
 use from_stack::words::{list, span};
 
@@ -22,11 +22,7 @@ pub(crate) const KIND: Kind = Kind {
 
 /// Reports the published ports that a service gives up and no other service of the stack takes, with those that it
 /// opens.
-fn changed_ports(
-    runs: &Runs<'_>,
-    service: &ServicePlan,
-    outcomes: &[&ServiceOutcome],
-) -> Option<ReportedFinding> {
+fn changed_ports(runs: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<Finding> {
     let first = outcomes.first()?;
     let before = ports(first.before.as_deref()?);
     let after = ports(first.after.as_deref()?);
@@ -66,11 +62,7 @@ fn changed_ports(
 }
 
 /// Reports ports that change from the routing mesh to host mode, unless the service runs on every node.
-fn leaves_mesh(
-    runs: &Runs<'_>,
-    service: &ServicePlan,
-    outcomes: &[&ServiceOutcome],
-) -> Option<ReportedFinding> {
+fn leaves_mesh(runs: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<Finding> {
     let first = outcomes.first().filter(|run| run.end == End::Converged && !run.is_down)?;
     let in_mode = |spec: &ServiceSpec, mode| -> SortedSet<_> {
         let mappings = spec.endpoint.iter().flat_map(|endpoint| &endpoint.ports);

@@ -4,7 +4,7 @@ use sim_core::model::command::ServiceCreate;
 use sim_core::model::{PortConfig, PublishMode};
 
 use crate::findings::reach::{self, Layout, full_name, listening};
-use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
+use crate::findings::{Finding, Kind, Level, Topic, claim};
 use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
@@ -21,7 +21,7 @@ pub(crate) const KIND: Kind = Kind {
 const OPEN_IMAGES: [&str; 6] =
     ["alertmanager", "cadvisor", "consul", "node-exporter", "prometheus", "pushgateway"];
 
-pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
+pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<Finding> {
     let check_service = |service: &&ServiceCreate| {
         ignored_address(service, after).or_else(|| newly_published(service, before, after))
     };
@@ -29,7 +29,7 @@ pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFind
 }
 
 /// Reports ports that the file binds to an address such as 127.0.0.1, which Swarm ignores.
-fn ignored_address(service: &ServiceCreate, layout: &Layout<'_>) -> Option<ReportedFinding> {
+fn ignored_address(service: &ServiceCreate, layout: &Layout<'_>) -> Option<Finding> {
     let mut ports = layout.ignored(service).bound_ports;
     // With a dump, the stack as it was has no files of its own.
     ports.retain(|port| {
@@ -54,11 +54,7 @@ fn ignored_address(service: &ServiceCreate, layout: &Layout<'_>) -> Option<Repor
 }
 
 /// Reports an existing service that starts to publish a port which is usually for other services only.
-fn newly_published(
-    service: &ServiceCreate,
-    before: &Layout<'_>,
-    layout: &Layout<'_>,
-) -> Option<ReportedFinding> {
+fn newly_published(service: &ServiceCreate, before: &Layout<'_>, layout: &Layout<'_>) -> Option<Finding> {
     let old = before.service(full_name(service))?;
     let image = known_images::of_reference(&service.spec.task.container.image);
     let open_image = image.map(known_images::KnownImage::name).filter(|name| OPEN_IMAGES.contains(name));

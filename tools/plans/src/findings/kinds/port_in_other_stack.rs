@@ -2,7 +2,7 @@
 use scenarios::profile::names::has_word;
 use sim_core::model::{PortConfig, PublishMode};
 
-use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim};
+use crate::findings::{Evidence, Finding, Kind, Level, Topic, claim};
 use from_stack::inputs::Prepared;
 use from_stack::words::{key, plain};
 
@@ -17,7 +17,7 @@ pub(crate) const KIND: Kind = Kind {
     find,
 };
 
-fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+fn find(evidence: &Evidence<'_>) -> Vec<Finding> {
     let prepared = evidence.runs.prepared;
     let stack = &prepared.deploy.stack;
     let mut findings = Vec::new();

@@ -1,12 +1,12 @@
 //! The proxy is in another of the given stacks, and a service that asks for it is on none of its networks.
-use sim_core::proxy::traefik::keys::Section;
-use sim_core::proxy::traefik::labels::TraefikLabels;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{ProxyKind, ProxySetup};
 use sim_core::proxy::requests_for;
+use sim_core::proxy::traefik::keys::Section;
+use sim_core::proxy::traefik::labels::TraefikLabels;
 
 use crate::findings::reach::{full_name, is_private, networks};
-use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Evidence, Finding, Kind, Level, Topic};
 use from_stack::inputs::Neighbour;
 use from_stack::inputs::assumed::polling_kind;
 use from_stack::words::{key, list, plain};
@@ -19,7 +19,7 @@ pub(crate) const KIND: Kind = Kind {
     find,
 };
 
-fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+fn find(evidence: &Evidence<'_>) -> Vec<Finding> {
     let prepared = evidence.runs.prepared;
     let deploy = &prepared.deploy;
     // The runs have the proxies of a dump and of the stack itself.

@@ -1,15 +1,15 @@
 //! The proxy has a route to a service, and uses an address that it cannot reach.
 use sim_core::kernel::SortIndirect;
-use sim_core::proxy::traefik::keys::Spelling;
-use sim_core::proxy::traefik::labels::TraefikLabels;
-use sim_core::proxy::traefik::version::Version;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::ProxyKind;
 use sim_core::model::{ProxyProblem, PublishMode};
+use sim_core::proxy::traefik::keys::Spelling;
+use sim_core::proxy::traefik::labels::TraefikLabels;
+use sim_core::proxy::traefik::version::Version;
 use sim_core::proxy::{INGRESS, RouteKind};
 
 use crate::findings::reach::{self, LabelPlace, Layout, Proxy, Routed, is_private, listening, networks};
-use crate::findings::{Failing, Kind, Level, ReportedFinding, Statement, Topic, claim};
+use crate::findings::{Failing, Finding, Kind, Level, Statement, Topic, claim};
 use from_stack::inputs::assumed;
 use from_stack::words::list_with;
 
@@ -23,7 +23,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| reach::in_plan(evidence, check),
 };
 
-pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
+pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<Finding> {
     let check_service = |routed: &Routed<'_>| {
         let proxy = after.proxy_of(routed);
         let service_networks = networks(routed.service);
@@ -74,12 +74,7 @@ struct NetworkCheck<'a> {
 impl NetworkCheck<'_> {
     /// A finding that points at the network label if `subject` is `label`, and else at `networks`. Always `Some`, as
     /// the rules return it.
-    fn finding(
-        &self,
-        level: Level,
-        subject: &str,
-        texts: (impl Into<Statement>, String),
-    ) -> Option<ReportedFinding> {
+    fn finding(&self, level: Level, subject: &str, texts: (impl Into<Statement>, String)) -> Option<Finding> {
         let keys = match &self.routed.declared.network {
             Some((label, _)) if subject == "label" => self.routed.place.keys(label),
             _ => vec!["networks"],
@@ -136,7 +131,7 @@ impl NetworkCheck<'_> {
     }
 
     /// Checks the service against a proxy of the files or the dump, which is on `proxy_networks`.
-    fn with_known_proxy(&self, proxy_networks: &[&str]) -> Option<ReportedFinding> {
+    fn with_known_proxy(&self, proxy_networks: &[&str]) -> Option<Finding> {
         let NetworkCheck { proxy, name, .. } = self;
         let proxy_name = proxy.name();
         let wanted = &proxy.settings.networks;
@@ -171,7 +166,7 @@ impl NetworkCheck<'_> {
     }
 
     /// Reports that Traefik uses a network other than the `shared` ones, or may do so. The remedy names `common`.
-    fn wrong_choice(&self, shared: &[&str], common: &str) -> Option<ReportedFinding> {
+    fn wrong_choice(&self, shared: &[&str], common: &str) -> Option<Finding> {
         let NetworkCheck { routed, proxy, name, .. } = self;
         let wanted = &proxy.settings.networks;
         let label = routed.declared.network.as_ref();
@@ -242,7 +237,7 @@ impl NetworkCheck<'_> {
     }
 
     /// Checks the service against a proxy in another stack, whose networks and flags are unknown.
-    fn with_assumed_proxy(&self, before: &Layout<'_>) -> Option<ReportedFinding> {
+    fn with_assumed_proxy(&self, before: &Layout<'_>) -> Option<Finding> {
         let NetworkCheck { routed, proxy, name, .. } = self;
         let old = before.counterpart(routed);
         let proxy_name = proxy.name();
@@ -279,7 +274,7 @@ impl NetworkCheck<'_> {
 
     /// Reports a service that has no network on which a proxy of another stack is likely to be. `old_candidates` are
     /// those that it had before the change.
-    fn only_private_networks(&self, before: &Layout<'_>, old_candidates: &[&str]) -> Option<ReportedFinding> {
+    fn only_private_networks(&self, before: &Layout<'_>, old_candidates: &[&str]) -> Option<Finding> {
         let NetworkCheck { routed, proxy, name, .. } = self;
         let old = before.counterpart(routed);
         let proxy_name = proxy.name();
@@ -306,12 +301,7 @@ impl NetworkCheck<'_> {
 
     /// Reports a network label that is missing, names none of the `candidates`, or changes its spelling, for a service
     /// on several networks. `likely` is the best guess at the network of the assumed Traefik.
-    fn doubtful_label(
-        &self,
-        old: Option<&Routed<'_>>,
-        candidates: &[&str],
-        likely: &str,
-    ) -> Option<ReportedFinding> {
+    fn doubtful_label(&self, old: Option<&Routed<'_>>, candidates: &[&str], likely: &str) -> Option<Finding> {
         let NetworkCheck { routed, proxy, name, .. } = self;
         let proxy_name = proxy.name();
         let label = routed.declared.network.as_ref();

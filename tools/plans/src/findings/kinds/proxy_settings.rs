@@ -4,15 +4,17 @@ mod providers;
 use reports::proxy_sentence;
 use scenarios::known_images;
 use scenarios::suggest::closest;
-use sim_core::proxy::traefik::keys::{ENABLE, Spelling};
 use sim_core::model::ProxyProblem;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::constraint::Constraint;
 use sim_core::model::setup::{ProxyKind, SwarmPart};
+use sim_core::proxy::traefik::keys::{ENABLE, Spelling};
 use sim_core::proxy::{Notice, ProxySettings};
 
-use crate::findings::reach::{self, LabelPlace, Layout, Proxy, full_name, is_private, mentions, networks, variable};
-use crate::findings::{Kind, Level, ReportedFinding, Statement, Topic, claim, commands};
+use crate::findings::reach::{
+    self, LabelPlace, Layout, Proxy, full_name, is_private, mentions, networks, variable,
+};
+use crate::findings::{Finding, Kind, Level, Statement, Topic, claim, commands};
 use from_stack::specs::asks_for_role;
 use from_stack::words::list;
 
@@ -53,7 +55,7 @@ struct Flaw {
     remedy: String,
 }
 
-pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
+pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<Finding> {
     let check_proxy = |proxy: &Proxy<'_>| {
         let service = proxy.service?;
         let old = before

@@ -9,9 +9,9 @@ use sim_core::model::command::ServiceCreate;
 use sim_core::model::details::{self, ObjectChange};
 use sim_core::model::{FileSpec, PublishMode, ServiceSpec};
 
-use from_stack::fields::{RENEWED, differences};
 use crate::findings::deployed::earlier_services;
-use crate::findings::{Kind, Level, ReportedFinding, Topic, how_often};
+use crate::findings::{Finding, Kind, Level, Topic, how_often};
+use from_stack::fields::{RENEWED, differences};
 use from_stack::inputs::Prepared;
 use from_stack::trial::{Action, Refusal, Runs, ServicePlan, full_name};
 use from_stack::words::{full_list, key, list, plain};
@@ -28,7 +28,7 @@ pub(crate) const KIND: Kind = Kind {
 pub(crate) const BY_CHANCE: &str = "order";
 
 /// Reports docker's error, what it has changed by then, and what helps. `None` if no run is refused.
-fn refusal(runs: &Runs<'_>) -> Option<ReportedFinding> {
+fn refusal(runs: &Runs<'_>) -> Option<Finding> {
     let refusals: Vec<&Refusal> =
         runs.outcomes.iter().filter_map(|outcome| outcome.refusal.as_ref()).collect();
     // Docker takes the services in a random order. The run in which it gets furthest leaves the most behind.

@@ -1,6 +1,6 @@
 //! More than a few requests to a service fail.
 use super::outage::{is_meant_to_answer, outage};
-use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, causes, how_often};
+use crate::findings::{Finding, Kind, Level, Proof, Topic, causes, how_often};
 use from_stack::trial::{End, RequestLoss, Runs, ServiceOutcome, ServicePlan};
 use from_stack::words::span;
 
@@ -13,11 +13,7 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 /// Reports the share of requests that fail in the worst run, unless the service has an outage.
-fn failed_requests(
-    runs: &Runs<'_>,
-    service: &ServicePlan,
-    outcomes: &[&ServiceOutcome],
-) -> Option<ReportedFinding> {
+fn failed_requests(runs: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<Finding> {
     if !is_meant_to_answer(service, outcomes) || outage(runs, service, outcomes).is_some() {
         return None;
     }

@@ -1,5 +1,5 @@
 //! An update fails and is undone.
-use crate::findings::{Kind, Level, Proof, ReportedFinding, Topic, rollout};
+use crate::findings::{Finding, Kind, Level, Proof, Topic, rollout};
 use from_stack::trial::{End, Runs, ServiceOutcome, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
@@ -10,7 +10,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| evidence.each_service(find),
 };
 
-fn find(runs: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<ReportedFinding> {
+fn find(runs: &Runs<'_>, service: &ServicePlan, outcomes: &[&ServiceOutcome]) -> Option<Finding> {
     let (first, frequency) = rollout::first_failure(outcomes, |end| *end == End::RolledBack)?;
     let text = format!("The update of {} fails{frequency} and is rolled back.", service.name);
     let reason =

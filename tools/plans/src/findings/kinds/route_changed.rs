@@ -1,11 +1,11 @@
 //! A route that worked is gone, or now depends on something that the plan cannot check. That may be intended.
-use sim_core::proxy::traefik::keys::{ENABLE, Section};
 use sim_core::kernel::SortedSet;
 use sim_core::model::setup::RequestUrl;
+use sim_core::proxy::traefik::keys::{ENABLE, Section};
 use sim_core::proxy::{DeclaredRoute, RouteKind};
 
 use crate::findings::reach::{self, LabelPlace, Layout, Routed, full_name};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Finding, Kind, Level, Topic};
 use from_stack::specs::replicas;
 use from_stack::words::list;
 
@@ -34,7 +34,7 @@ fn url_text(url: &RequestUrl) -> String {
     }
 }
 
-fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
+fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<Finding> {
     let urls = |layout: &Layout<'_>| -> SortedSet<String> {
         layout.routed.iter().flat_map(routes).flat_map(|route| &route.urls).map(url_text).collect()
     };

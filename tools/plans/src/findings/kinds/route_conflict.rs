@@ -1,12 +1,12 @@
 //! Several services use one name in their labels, or ask for the same requests.
-use sim_core::proxy::traefik::keys::Section;
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::ProxyProblem;
 use sim_core::model::setup::{ProxyKind, image_name};
+use sim_core::proxy::traefik::keys::Section;
 use sim_core::proxy::{DeclaredRoute, RouteKind};
 
 use crate::findings::reach::{self, Layout, Routed, full_name};
-use crate::findings::{Failing, Kind, Level, ReportedFinding, Statement, Topic, claim};
+use crate::findings::{Failing, Finding, Kind, Level, Statement, Topic, claim};
 use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
@@ -30,7 +30,7 @@ const SITE_SPECIFIC_MIDDLEWARES: [&str; 7] = [
     "stripprefix",
 ];
 
-pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
+pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<Finding> {
     let mut findings = same_names(after);
     findings.extend(same_rules(after));
     if !after.is_whole_cluster {
@@ -47,7 +47,7 @@ fn conflict_finding(
     rivals: &[&Routed<'_>],
     label: &str,
     (text, mut remedy): (Statement, String),
-) -> Option<ReportedFinding> {
+) -> Option<Finding> {
     if let Some(orphan) = rivals.iter().find(|routed| layout.is_orphan(routed.service)) {
         remedy = format!(
             "{} keeps running although the files no longer have it: deploy with --prune.",
@@ -73,7 +73,7 @@ fn run_same_image(rivals: &[&Routed<'_>]) -> bool {
 
 /// Reports each router, middleware or Traefik service whose name several services define.
 #[expect(clippy::wildcard_enum_match_arm, reason = "the enum is non-exhaustive")]
-fn same_names(layout: &Layout<'_>) -> Vec<ReportedFinding> {
+fn same_names(layout: &Layout<'_>) -> Vec<Finding> {
     let mut conflicts: SortedMap<(ProxyProblem, &str), Vec<&Routed<'_>>> = SortedMap::new();
     for routed in layout.routed.iter().filter(|routed| routed.is_enabled()) {
         for notice in routed.notices.iter().filter(|notice| !layout.is_unknown(&notice.name)) {
@@ -100,7 +100,7 @@ fn name_conflict(
     problem: ProxyProblem,
     name: &str,
     rivals: &[&Routed<'_>],
-) -> Option<ReportedFinding> {
+) -> Option<Finding> {
     let proxy = layout.proxy_of(rivals[0]).name();
     let rival_names = names(layout, rivals);
     let (level, text) = match problem {
@@ -134,7 +134,7 @@ fn name_conflict(
 }
 
 /// Reports services whose HTTP routes have the same rule, entry points, TLS setting and priority.
-fn same_rules(layout: &Layout<'_>) -> Vec<ReportedFinding> {
+fn same_rules(layout: &Layout<'_>) -> Vec<Finding> {
     let mut by_rule: SortedMap<_, Vec<(&Routed<'_>, &DeclaredRoute)>> = SortedMap::new();
     for routed in layout.routed.iter().filter(|routed| routed.is_enabled()) {
         for route in routed.declared.routes.iter().filter(|route| routed.leads_here(route)) {
@@ -170,11 +170,7 @@ fn same_rules(layout: &Layout<'_>) -> Vec<ReportedFinding> {
 
 /// Reports a new site-specific middleware whose name says nothing of the site, so that another stack may use the name
 /// too.
-fn generic_middleware_name(
-    routed: &Routed<'_>,
-    after: &Layout<'_>,
-    before: &Layout<'_>,
-) -> Option<ReportedFinding> {
+fn generic_middleware_name(routed: &Routed<'_>, after: &Layout<'_>, before: &Layout<'_>) -> Option<Finding> {
     let old = before.counterpart(routed).filter(|_| after.proxy_of(routed).service.is_none())?;
     let words = |text: &str| -> Vec<String> {
         text.split(|c: char| !c.is_alphanumeric())

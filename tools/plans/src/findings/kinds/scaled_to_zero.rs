@@ -1,6 +1,6 @@
 //! A service that ran gets no replicas.
 use crate::findings::deployed::{self, DeployedService};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Finding, Kind, Level, Topic};
 use from_stack::specs::replicas;
 
 pub(crate) const KIND: Kind = Kind {
@@ -11,7 +11,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Option<Finding> {
     if replicas(service.after) != Some(0)
         || service.plan.before() == 0
         || service.runs_once()

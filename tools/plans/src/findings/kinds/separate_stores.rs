@@ -6,7 +6,7 @@ use sim_core::model::ServiceMode;
 use sim_core::model::command::ServiceCreate;
 
 use crate::findings::configured::ConfiguredService;
-use crate::findings::{Kind, Level, ReportedFinding, Topic, claim, settings};
+use crate::findings::{Finding, Kind, Level, Topic, claim, settings};
 use from_stack::words::key;
 
 pub(crate) const KIND: Kind = Kind {
@@ -45,7 +45,7 @@ const CLUSTER_WORDS: [&str; 22] = [
     "tasks",
 ];
 
-pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<ReportedFinding> {
+pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Finding> {
     let stores: Vec<(&ConfiguredService<'_>, u64)> =
         services.iter().filter_map(|service| Some((service, separate_tasks(service)?))).collect();
     let Some(source) = stores.first().and_then(|(service, _)| service.context.source) else {
@@ -85,7 +85,7 @@ fn separate_tasks(service: &ConfiguredService<'_>) -> Option<u64> {
     (tasks > 1 && has_store_image(spec) && has_own_data && !may_form_cluster).then_some(tasks)
 }
 
-fn describe(service: &ConfiguredService<'_>, tasks: u64, caller: &str) -> ReportedFinding {
+fn describe(service: &ConfiguredService<'_>, tasks: u64, caller: &str) -> Finding {
     let is_global = service.after.mode == ServiceMode::Global;
     let text = claim(
         format!("{} is {tasks} separate stores behind one name", service.name),

@@ -2,10 +2,10 @@
 use reports::plural;
 use sim_core::model::ServiceSpec;
 
-use from_stack::fields::Change;
 use crate::findings::commands::disables_check;
 use crate::findings::deployed::{self, DeployedService};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Finding, Kind, Level, Topic};
+use from_stack::fields::Change;
 use from_stack::words::{list, variable_name};
 
 pub(crate) const KIND: Kind = Kind {
@@ -20,7 +20,7 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 /// Reports removed resource settings, constraints and health checks, and variables that have become empty.
-fn removed_settings(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+fn removed_settings(service: &DeployedService<'_>) -> Option<Finding> {
     const PROTECTION: [&str; 3] = ["deploy.resources", "deploy.placement.constraints", "healthcheck.test"];
     let name = service.name;
     let is_protection = |path: &str| PROTECTION.iter().any(|start| path.starts_with(start));

@@ -9,7 +9,7 @@ use sim_core::model::setup::image_name;
 use crate::findings::commands::file_name;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::reach::{self, full_name, listening, share_network};
-use crate::findings::{Evidence, Kind, Level, ReportedFinding, Topic, claim};
+use crate::findings::{Evidence, Finding, Kind, Level, Topic, claim};
 use from_stack::inputs::config_files::{ConfigFile, hosts_in};
 use from_stack::specs::replicas;
 use from_stack::words::{grouped, list};
@@ -45,7 +45,7 @@ struct Proxy<'a> {
     files: Vec<ConfigFile<'a>>,
 }
 
-fn find(evidence: &Evidence<'_>) -> Vec<ReportedFinding> {
+fn find(evidence: &Evidence<'_>) -> Vec<Finding> {
     let prepared = evidence.runs.prepared;
     let services = deployed::all(evidence);
     let (_, layout) = reach::layouts(prepared);
@@ -159,7 +159,7 @@ impl Proxy<'_> {
 }
 
 /// The finding for a proxy that keeps the old task addresses of `backends`. It points at the first of them.
-fn finding(proxy: &str, program: Program, lookup: Lookup, backends: &[&str]) -> ReportedFinding {
+fn finding(proxy: &str, program: Program, lookup: Lookup, backends: &[&str]) -> Finding {
     let (verb, rest) = match lookup {
         Lookup::AtStart => {
             ("keeps", " until it is restarted: it looks up their addresses only at its start.")

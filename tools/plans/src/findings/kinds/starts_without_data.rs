@@ -3,10 +3,10 @@ use sim_core::model::command::ServiceCreate;
 use sim_core::model::spec::Mount;
 use sim_core::model::{ServiceSpec, Storage};
 
-use crate::findings::{commands, Kind, Level, ReportedFinding, Topic};
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::{DataMount, Place, contains, is_external, is_same_volume, mount_at};
 use crate::findings::versions::is_same_repository;
+use crate::findings::{Finding, Kind, Level, Topic, commands};
 use from_stack::trial::End;
 use from_stack::words::{belongs, key, plain};
 
@@ -33,7 +33,7 @@ struct Loss {
 const KEEP_OR_COPY: &str = "Keep the old mount, or stop the service and copy the data first.";
 const SAME_MOUNT: &str = "The mount is the same, but with the new image or settings the program looks elsewhere. Move or convert the data first.";
 
-pub(super) fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+pub(super) fn find(service: &DeployedService<'_>) -> Option<Finding> {
     let Some(before) = service.before else { return in_place_of_another(service) };
     let losses = losses(service, before);
     let (first, more) = losses.split_first()?;
@@ -46,7 +46,7 @@ pub(super) fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
 
 /// Reports a new service that has the image of a service which the files remove, but other places for its data.
 /// Service and volume may both have been renamed.
-fn in_place_of_another(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+fn in_place_of_another(service: &DeployedService<'_>) -> Option<Finding> {
     let deploy = &service.prepared.deploy;
     let new = service.data_mounts(service.after);
     let is_gone = |old: &&ServiceSpec| {

@@ -1,5 +1,5 @@
 //! A service that the files no longer have keeps running.
-use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
+use crate::findings::{Finding, Kind, Level, Topic, claim};
 use from_stack::trial::{Action, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
@@ -10,7 +10,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| evidence.services.iter().filter_map(find).collect(),
 };
 
-fn find(service: &ServicePlan) -> Option<ReportedFinding> {
+fn find(service: &ServicePlan) -> Option<Finding> {
     let name = &service.name;
     let text =
         claim(format!("{name} was removed from the files but is still running"), ". `--prune` removes it.");

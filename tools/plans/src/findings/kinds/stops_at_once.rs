@@ -3,7 +3,7 @@ use reports::counted;
 use sim_core::model::ServiceMode;
 
 use crate::findings::deployed::{self, DeployedService};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Finding, Kind, Level, Topic};
 
 pub(crate) const KIND: Kind = Kind {
     code: "stops-at-once",
@@ -14,7 +14,7 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 /// Reports a global service of which a change of placement alone stops two or more tasks.
-fn simultaneous_stop(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+fn simultaneous_stop(service: &DeployedService<'_>) -> Option<Finding> {
     let is_placement = |path: &str| path.starts_with("deploy.placement");
     let moved = service.plan.fields.iter().any(|field| is_placement(&field.path));
     let replaces = service.plan.fields.iter().any(|field| field.replaces_tasks);

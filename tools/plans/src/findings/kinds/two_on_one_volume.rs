@@ -7,7 +7,7 @@ use super::{data_damaged, data_unusable};
 use crate::findings::data::has_shown;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::DataMount;
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Finding, Kind, Level, Topic};
 use from_stack::specs::{replicas, runs_once, starts_first};
 
 pub(crate) const KIND: Kind = Kind {
@@ -24,7 +24,7 @@ pub(crate) const KIND: Kind = Kind {
 /// The subject of a finding about tasks that run side by side for good.
 pub(crate) const REPLICAS: &str = "replicas";
 
-fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Option<Finding> {
     let name = service.name;
     let spec = service.after;
     let nodes = service.outcomes[0].eligible as u64;
@@ -114,7 +114,7 @@ fn has_other_writer(service: &DeployedService<'_>, data_mount: &DataMount<'_>) -
 fn overlap_with_start_first<'a>(
     service: &DeployedService<'a>,
     second_writer: Option<SecondWriter>,
-) -> Option<(DataMount<'a>, ReportedFinding)> {
+) -> Option<(DataMount<'a>, Finding)> {
     let name = service.name;
     let spec = service.after;
     let can_meet = |data_mount: &DataMount<'_>| can_have_two_writers(spec, data_mount, second_writer);

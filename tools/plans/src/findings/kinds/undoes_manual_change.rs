@@ -1,9 +1,9 @@
 //! The file has what the service had before its last change.
 use sim_core::model::ObjectId;
 
-use from_stack::fields::Change;
 use crate::findings::deployed::{self, DeployedService};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Finding, Kind, Level, Topic};
+use from_stack::fields::Change;
 use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
@@ -15,7 +15,7 @@ pub(crate) const KIND: Kind = Kind {
 };
 
 /// Reports the settings that the deployment changes back to their values in the previous spec of the service.
-fn reverted_change(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+fn reverted_change(service: &DeployedService<'_>) -> Option<Finding> {
     if service.prepared.last_working(&service.after.annotations.name).is_some() {
         return None;
     }

@@ -1,6 +1,6 @@
 //! A service gets another user, and its files keep their owner.
 use crate::findings::deployed::{self, DeployedService};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Finding, Kind, Level, Topic};
 use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
@@ -13,7 +13,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Option<Finding> {
     let [old, new] = [service.old_container()?, service.container()]
         .map(|container| container.user.split(':').next().unwrap_or_default());
     if ["", "0", "root"].contains(&new) || !service.prepared.unknown.differ(old, new) {

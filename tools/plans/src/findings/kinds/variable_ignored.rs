@@ -2,12 +2,12 @@
 use sim_core::model::ContainerSpec;
 use sim_core::model::setup::image_name;
 
-use from_stack::dump::has_digest;
 use crate::findings::commands::{file_name, variable};
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::{Place, contains};
 use crate::findings::versions::printable_image;
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Finding, Kind, Level, Topic};
+use from_stack::dump::has_digest;
 use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
@@ -65,7 +65,7 @@ const FAMILIES: [Family; 6] = [
     },
 ];
 
-fn find(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Option<Finding> {
     let old = service.old_container()?;
     let new = service.container();
     let image = printable_image(&new.image);

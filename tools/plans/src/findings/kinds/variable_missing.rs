@@ -2,10 +2,10 @@
 use sim_core::DataNote;
 use sim_core::model::DataEvent;
 
-use crate::findings::{commands, Kind, Level, Proof, ReportedFinding, Topic, claim};
 use crate::findings::configured::ConfiguredService;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::versions::printable_image;
+use crate::findings::{Finding, Kind, Level, Proof, Topic, claim, commands};
 use from_stack::inputs::required;
 use from_stack::words::plain;
 
@@ -20,20 +20,20 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, in_plan),
 };
 
-pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<ReportedFinding> {
+pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Finding> {
     services.iter().filter_map(find).collect()
 }
 
 /// Applies the rule to a deployment. A task that exits only because it has left its data behind may stay with it on the real
 /// nodes.
-fn in_plan(service: &DeployedService<'_>) -> Option<ReportedFinding> {
+fn in_plan(service: &DeployedService<'_>) -> Option<Finding> {
     let finding = find(service)?;
     let has_moved =
         finding.witness.is_some() && service.lasting_mounts().iter().any(|data_mount| data_mount.is_declared);
     Some(finding.assumed_if(has_moved && !service.prepared.knows_nodes()))
 }
 
-fn find(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
+fn find(service: &ConfiguredService<'_>) -> Option<Finding> {
     // A missing `env_file` may have any variable.
     if commands::variables(service.container()).any(|(name, _)| service.is_unknown(name)) {
         return None;
@@ -42,7 +42,7 @@ fn find(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
 }
 
 /// Reports a variable that the change removes, and that the command or the health check still reads.
-fn still_read(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
+fn still_read(service: &ConfiguredService<'_>) -> Option<Finding> {
     let old = service.old_container()?;
     let new = service.container();
     let check = commands::check(new).map_or(&[][..], |(command, _)| command);
@@ -63,7 +63,7 @@ fn still_read(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
 
 /// Reports a variable that the image needs to create its data. A database that has run without the variable has its
 /// data already, and does not need it.
-fn required(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
+fn required(service: &ConfiguredService<'_>) -> Option<Finding> {
     let context = service.context;
     let container = service.container();
     let lacking = |spec| required::lacking(context.setup, spec, context.unknown);
@@ -96,8 +96,7 @@ fn required(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
     let reason = format!(": {} exits if it starts without data.", printable_image(&container.image));
     let text = claim(format!("{} does not get {variable}", service.name), &reason);
     // A set-up requires the variable only where the service certainly starts without data.
-    let is_required =
-        context.setup.data_of(&container.image).is_some_and(|data| !data.requires.is_empty());
+    let is_required = context.setup.data_of(&container.image).is_some_and(|data| !data.requires.is_empty());
     Some(
         service
             .finding(&KIND, text, &[])

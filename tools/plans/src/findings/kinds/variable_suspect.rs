@@ -3,9 +3,9 @@ use dumps::secrets::is_wrapped_line;
 use scenarios::known_images::tag_of;
 use sim_core::kernel::SortedSet;
 
-use crate::findings::{commands, Kind, Level, ReportedFinding, Topic, claim, settings};
 use crate::findings::configured::ConfiguredService;
 use crate::findings::versions::{Version, printable_image};
+use crate::findings::{Finding, Kind, Level, Topic, claim, commands, settings};
 use from_stack::words::{list, plain, variable_name};
 
 pub(crate) const KIND: Kind = Kind {
@@ -30,7 +30,7 @@ const SWAP_LENGTH_MIN: usize = 5;
 /// word.
 const INSERTION_LENGTH_MIN: usize = 8;
 
-pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<ReportedFinding> {
+pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Finding> {
     let names = services.iter().flat_map(|service| [service.key, &service.container().image]);
     let words = names.chain([COMMON_WORDS]).flat_map(words_of).filter(|word| word.len() >= SWAP_LENGTH_MIN);
     let known: SortedSet<String> = words.map(str::to_ascii_uppercase).collect();
@@ -38,7 +38,7 @@ pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Repor
 }
 
 /// The findings about the variables of one service. `known` has the correctly spelled words, in upper case.
-fn of_service(service: &ConfiguredService<'_>, known: &SortedSet<String>) -> Vec<ReportedFinding> {
+fn of_service(service: &ConfiguredService<'_>, known: &SortedSet<String>) -> Vec<Finding> {
     let is_set = |name: &str| commands::variable(service.container(), name).is_some();
     let is_also_spelled_right = |entry: &&String| {
         corrected(entry.split('=').next().unwrap_or_default(), known).is_some_and(|name| is_set(&name))
@@ -59,11 +59,7 @@ fn of_service(service: &ConfiguredService<'_>, known: &SortedSet<String>) -> Vec
 
 /// Reports an `entry` of the environment that does not have the form `NAME=value`, has `{$` for `${`, or has a typo in
 /// its name.
-fn malformed(
-    service: &ConfiguredService<'_>,
-    entry: &str,
-    known: &SortedSet<String>,
-) -> Option<ReportedFinding> {
+fn malformed(service: &ConfiguredService<'_>, entry: &str, known: &SortedSet<String>) -> Option<Finding> {
     let (name, value) = entry.split_once('=').unwrap_or((entry, ""));
     // What follows the name in a malformed entry may be its value.
     let printable_name = plain(name.split([':', ' ']).next().unwrap_or_default());
@@ -83,7 +79,7 @@ fn malformed(
 }
 
 /// Reports variables whose values keep their quotes. If the change adds such variables, only those are named.
-fn quoted(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
+fn quoted(service: &ConfiguredService<'_>) -> Option<Finding> {
     let names = |container| -> Vec<String> {
         commands::variables(container)
             .filter(|(_, value)| keeps_quotes(value))
@@ -105,7 +101,7 @@ fn quoted(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
 }
 
 /// Reports a value that moves to another variable, although the program that reads it stays the same.
-fn renamed(service: &ConfiguredService<'_>, known: &SortedSet<String>) -> Option<ReportedFinding> {
+fn renamed(service: &ConfiguredService<'_>, known: &SortedSet<String>) -> Option<Finding> {
     let old = service.old_container()?;
     let new = service.container();
     // Scripts and files of settings may read variables too.

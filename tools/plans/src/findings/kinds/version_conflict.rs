@@ -1,7 +1,7 @@
 //! An image that is known not to work with the engines of the cluster.
 use crate::findings::configured::ConfiguredService;
 use crate::findings::versions::printable_image;
-use crate::findings::{Kind, Level, ReportedFinding, Topic, known_versions, settings};
+use crate::findings::{Finding, Kind, Level, Topic, known_versions, settings};
 use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
@@ -12,11 +12,11 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| settings::in_plan(evidence, rule),
 };
 
-pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<ReportedFinding> {
+pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Finding> {
     services.iter().filter_map(conflict).collect()
 }
 
-fn conflict(service: &ConfiguredService<'_>) -> Option<ReportedFinding> {
+fn conflict(service: &ConfiguredService<'_>) -> Option<Finding> {
     let image = &service.container().image;
     let managers = service.context.dump?.nodes.iter().filter(|node| node.is_manager());
     let mut engines = managers.map(|node| &node.description.engine.engine_version);

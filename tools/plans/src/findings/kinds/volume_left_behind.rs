@@ -6,7 +6,7 @@ use sim_core::model::{ServiceSpec, Storage};
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::origin::Origin;
 use crate::findings::places::{DataMount, is_external};
-use crate::findings::{Kind, Level, ReportedFinding, Topic, claim};
+use crate::findings::{Finding, Kind, Level, Topic, claim};
 use from_stack::inputs::assumed::{is_assumed, wanted};
 use from_stack::inputs::data_nodes::{CHECK_COPIES, REMOVED_NODE};
 use from_stack::specs::{names_node, replicas};
@@ -29,12 +29,12 @@ const HOW_TO_FIND_VOLUME: &str = "look with `docker volume ls` on each";
 
 /// A way in which a task may be separated from its data.
 struct Risk {
-    finding: ReportedFinding,
+    finding: Finding,
     /// True if this deployment puts existing data at stake.
     is_at_stake: bool,
 }
 
-fn find(service: &DeployedService<'_>, runs: &Runs<'_>) -> Option<ReportedFinding> {
+fn find(service: &DeployedService<'_>, runs: &Runs<'_>) -> Option<Finding> {
     let tasks = replicas(service.after);
     if tasks == Some(0) || service.after.mode.is_job() {
         return None;
@@ -52,11 +52,7 @@ fn find(service: &DeployedService<'_>, runs: &Runs<'_>) -> Option<ReportedFindin
 }
 
 /// The finding for one local mount: a new constraint, an unavailable node, or the lack of a pin.
-fn of_mount(
-    service: &DeployedService<'_>,
-    data_mount: &DataMount<'_>,
-    runs: &Runs<'_>,
-) -> Option<ReportedFinding> {
+fn of_mount(service: &DeployedService<'_>, data_mount: &DataMount<'_>, runs: &Runs<'_>) -> Option<Finding> {
     let tasks = replicas(service.after);
     let origins = service.origins(data_mount, runs);
     let first_risk = |rule: &dyn Fn(&Origin<'_>) -> Option<Risk>| origins.iter().find_map(rule);

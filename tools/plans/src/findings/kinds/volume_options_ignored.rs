@@ -4,7 +4,7 @@ use sim_core::model::spec::Mount;
 
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::{is_external, is_same_volume};
-use crate::findings::{Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Finding, Kind, Level, Topic};
 use from_stack::inputs::assumed::has_wrong_driver;
 use from_stack::words::plain;
 
@@ -19,7 +19,7 @@ pub(crate) const KIND: Kind = Kind {
     find: |evidence| deployed::each(evidence, find),
 };
 
-fn find(service: &DeployedService<'_>) -> Vec<ReportedFinding> {
+fn find(service: &DeployedService<'_>) -> Vec<Finding> {
     let old_mounts = service.old_container().map_or(&[][..], |container| &container.mounts);
     let changed = |new: &Mount| {
         let old = old_mounts
@@ -29,7 +29,7 @@ fn find(service: &DeployedService<'_>) -> Vec<ReportedFinding> {
         // No node has created a volume with a driver that does not exist.
         (differs && !has_wrong_driver(old) && !has_wrong_driver(new)).then(|| finding(service, old, new))
     };
-    let mut findings: Vec<ReportedFinding> = service.container().mounts.iter().filter_map(changed).collect();
+    let mut findings: Vec<Finding> = service.container().mounts.iter().filter_map(changed).collect();
     findings.dedup_by(|left, right| left.subject == right.subject);
     findings
 }
@@ -39,7 +39,7 @@ fn driver(mount: &Mount) -> &str {
 }
 
 /// Reports a volume whose driver or options differ between the mounts `old` and `new`.
-fn finding(service: &DeployedService<'_>, old: &Mount, new: &Mount) -> ReportedFinding {
+fn finding(service: &DeployedService<'_>, old: &Mount, new: &Mount) -> Finding {
     let name = service.name;
     let volume = plain(&new.source);
     let setting = if driver(old) == driver(new) { "options" } else { "driver" };

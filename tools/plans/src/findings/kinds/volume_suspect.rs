@@ -1,9 +1,9 @@
 //! A named volume has a driver that is not for volumes, or is mounted where a file is expected.
-use sim_core::model::unix_path;
 use sim_core::model::spec::{Mount, MountKind};
+use sim_core::model::unix_path;
 
-use crate::findings::{Proof, Kind, Level, ReportedFinding, Topic, claim, settings};
 use crate::findings::configured::ConfiguredService;
+use crate::findings::{Finding, Kind, Level, Proof, Topic, claim, settings};
 use from_stack::inputs::assumed::has_wrong_driver;
 use from_stack::trial::{End, ServiceOutcome};
 use from_stack::words::plain;
@@ -39,13 +39,13 @@ const FILE_EXTENSIONS: [&str; 16] = [
     "yml",
 ];
 
-pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<ReportedFinding> {
+pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Finding> {
     let findings = services.iter().flat_map(|service| {
         let mounts = service.container().mounts.iter();
         let named = mounts.filter(|mount| mount.kind == MountKind::Volume && !mount.source.is_empty());
         named.filter_map(move |mount| wrong_driver(service, mount).or_else(|| as_file(service, mount)))
     });
-    let with_cause = |finding: ReportedFinding| {
+    let with_cause = |finding: Finding| {
         let cause = finding.subject.clone();
         finding.caused_by(cause)
     };
@@ -59,7 +59,7 @@ pub(super) fn lacks_driver(run: &ServiceOutcome) -> bool {
 }
 
 /// Reports a volume whose driver is not a volume driver. It is a problem if tasks have to start with it.
-fn wrong_driver(service: &ConfiguredService<'_>, mount: &Mount) -> Option<ReportedFinding> {
+fn wrong_driver(service: &ConfiguredService<'_>, mount: &Mount) -> Option<Finding> {
     has_wrong_driver(mount).then(|| {
         let volume = plain(&mount.source);
         let name = service.name;
@@ -78,7 +78,7 @@ fn wrong_driver(service: &ConfiguredService<'_>, mount: &Mount) -> Option<Report
 }
 
 /// Reports a volume that is mounted at a path with the extension of a file.
-fn as_file(service: &ConfiguredService<'_>, mount: &Mount) -> Option<ReportedFinding> {
+fn as_file(service: &ConfiguredService<'_>, mount: &Mount) -> Option<Finding> {
     let extension = unix_path::extension(&mount.target)?;
     (FILE_EXTENSIONS.contains(&extension) && !mount.options.other.contains_key("volume-subpath")).then(|| {
         let volume_at_target = plain(&format!("{} at {}", mount.source, mount.target));

@@ -6,7 +6,7 @@ use sim_core::proxy::DeclaredPort;
 
 use crate::findings::reach::mentions::{self, Mention};
 use crate::findings::reach::{self, LabelPlace, Layout, Routed, full_name, listening};
-use crate::findings::{Failing, Kind, Level, ReportedFinding, Topic};
+use crate::findings::{Failing, Finding, Kind, Level, Topic};
 use from_stack::specs::{replicas, starts_first};
 use from_stack::words::list;
 
@@ -24,13 +24,13 @@ pub(crate) const KIND: Kind = Kind {
 /// The subject of a finding about requests that fail only during an update.
 pub(crate) const SWITCH: &str = "switch";
 
-pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<ReportedFinding> {
+pub(crate) fn check(after: &Layout<'_>, before: &Layout<'_>) -> Vec<Finding> {
     let enabled = after.routed.iter().filter(|routed| routed.is_enabled());
     let of_route = |routed| {
         let old = before.counterpart(routed);
         of_labels(routed, old, after).or_else(|| during_update(routed, old?, before, after))
     };
-    let mut findings: Vec<ReportedFinding> = enabled.filter_map(of_route).collect();
+    let mut findings: Vec<Finding> = enabled.filter_map(of_route).collect();
     findings.extend(after.services.iter().filter_map(|service| of_ports(service, before, after)));
     let earlier = mentions::of(before);
     let mut checked = SortedSet::new();
@@ -112,7 +112,7 @@ fn is_confirmed(service: &ServiceCreate, port: u16, layout: &Layout<'_>) -> bool
 }
 
 /// Reports the first port label of `routed` that seems wrong. `old` has the labels before the change.
-fn of_labels(routed: &Routed<'_>, old: Option<&Routed<'_>>, layout: &Layout<'_>) -> Option<ReportedFinding> {
+fn of_labels(routed: &Routed<'_>, old: Option<&Routed<'_>>, layout: &Layout<'_>) -> Option<Finding> {
     routed.used_ports().find_map(|declared| of_label(declared, routed, old, layout))
 }
 
@@ -122,7 +122,7 @@ fn of_label(
     routed: &Routed<'_>,
     old: Option<&Routed<'_>>,
     layout: &Layout<'_>,
-) -> Option<ReportedFinding> {
+) -> Option<Finding> {
     let service = routed.service;
     let name = layout.name(routed.service);
     let port = declared.port.filter(|port| !layout.unknown.is_port(*port))?;
@@ -212,7 +212,7 @@ fn during_update(
     old: &Routed<'_>,
     before: &Layout<'_>,
     layout: &Layout<'_>,
-) -> Option<ReportedFinding> {
+) -> Option<Finding> {
     let service = routed.service;
     let name = layout.name(routed.service);
     let overlaps = replicas(&old.service.spec) != Some(1) || starts_first(&service.spec);
@@ -244,7 +244,7 @@ fn during_update(
 
 /// Reports a published port whose two numbers are swapped, whose target changes although the program does not, or
 /// whose target the program leaves.
-fn of_ports(service: &ServiceCreate, before: &Layout<'_>, layout: &Layout<'_>) -> Option<ReportedFinding> {
+fn of_ports(service: &ServiceCreate, before: &Layout<'_>, layout: &Layout<'_>) -> Option<Finding> {
     let old = before.service(full_name(service)).filter(|old| listening::is_same_program(old, service));
     listening::published(service).filter(|port| port.protocol == TransportProtocol::Tcp).find_map(|port| {
         let published = port.published_port;
@@ -288,7 +288,7 @@ fn of_call(
     earlier: &[Mention<'_>],
     before: &Layout<'_>,
     layout: &Layout<'_>,
-) -> Option<ReportedFinding> {
+) -> Option<Finding> {
     let (callee, _) = call.callee.filter(|(_, resolves)| *resolves)?;
     let port = call.port?;
     let of_change = || {

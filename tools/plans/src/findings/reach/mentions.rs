@@ -6,7 +6,7 @@ use sim_core::kernel::SortedMap;
 use sim_core::model::command::ServiceCreate;
 
 use super::{Layout, full_name};
-use crate::findings::{Level, ReportedFinding};
+use crate::findings::{Finding, Level};
 
 /// The text in place of the name of a variable if the host is in the command.
 const COMMAND: &str = "command";
@@ -40,11 +40,7 @@ impl Mention<'_> {
     }
 
     /// Makes a finding about this host a warning at most, if its variable is from an env file that other services load too.
-    pub(crate) fn doubt_if_shared(
-        &self,
-        mut finding: ReportedFinding,
-        layout: &Layout<'_>,
-    ) -> ReportedFinding {
+    pub(crate) fn doubt_if_shared(&self, mut finding: Finding, layout: &Layout<'_>) -> Finding {
         let caller = full_name(self.caller);
         if !layout
             .source_of(self.caller)

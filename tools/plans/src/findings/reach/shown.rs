@@ -2,7 +2,7 @@
 use scenarios::sites::Way;
 use sim_core::kernel::SortedMap;
 
-use crate::findings::{Proof, ReportedFinding, Witness, how_often};
+use crate::findings::{Finding, Proof, Witness, how_often};
 use from_stack::trial::{Cause, DeclaredIn, Runs, WayOutcome};
 use from_stack::words::{key, plain};
 
@@ -56,7 +56,7 @@ pub(crate) fn cut_off<'a>(runs: &'a Runs<'_>) -> Vec<CutOff<'a>> {
 
 impl CutOff<'_> {
     /// True if `finding` is about this way. A finding about a call is recognized by the variable that it points at.
-    pub(crate) fn is_subject_of(&self, finding: &ReportedFinding) -> bool {
+    pub(crate) fn is_subject_of(&self, finding: &Finding) -> bool {
         let is_about_setting =
             finding.keys.get(2).is_some_and(|key| ["environment", "command"].contains(&key.as_str()));
         finding.service.as_ref() == Some(&self.owner)

@@ -6,7 +6,7 @@ use sim_core::kernel::SortedMap;
 use super::confirm::{Goal, together};
 use super::files::Files;
 use super::remedy::{Drafter, Remedy, sets};
-use crate::findings::{Evidence, ReportedFinding, Setting};
+use crate::findings::{Evidence, Finding, Setting};
 use from_stack::trial::{WhatIf, full_name};
 use from_stack::words::distinct;
 
@@ -21,7 +21,7 @@ const OPTIONS: [ServiceOption; 3] =
 pub(crate) fn against_bad_release(
     cases: &[WhatIf],
     evidence: &Evidence<'_>,
-    findings: &[ReportedFinding],
+    findings: &[Finding],
     files: &Files<'_>,
 ) -> SortedMap<String, Vec<Setting>> {
     let runs = evidence.runs;

@@ -6,7 +6,7 @@ use super::files::{Edited, Files, Patch, Unwritten};
 use super::remedy::{Remedy, with_remedies};
 use super::search::{Found, Impact, impact, is_unmeasured, loss, seeds, tries, unresolved_if};
 use crate::findings::data::is_overlap;
-use crate::findings::{Advice, Evidence, Level, ReportedFinding, Topic};
+use crate::findings::{Advice, Evidence, Finding, Level, Topic};
 use from_stack::inputs::Prepared;
 use from_stack::trial::{Runs, ServiceOutcome, what_if};
 
@@ -39,7 +39,7 @@ pub(super) struct Confirmed {
 /// cannot be written fail.
 pub(super) fn together(
     evidence: &Evidence<'_>,
-    known: &[ReportedFinding],
+    known: &[Finding],
     files: &Files<'_>,
     candidates: &[(&Remedy, Goal<'_>)],
     is_for_files: bool,
@@ -93,8 +93,8 @@ struct Comparison<'a> {
     runs: &'a Runs<'a>,
     tried: &'a [(&'a Remedy, Goal<'a>)],
     /// The findings of the plan.
-    known: &'a [ReportedFinding],
-    findings: Vec<ReportedFinding>,
+    known: &'a [Finding],
+    findings: Vec<Finding>,
     bad_releases: Vec<what_if::Case>,
 }
 
@@ -135,12 +135,11 @@ impl Comparison<'_> {
 
     /// The text of a new finding about the service of a remedy, or about one without a remedy: any may have caused that.
     fn side_effect(&self, remedy: &Remedy) -> Option<String> {
-        let goal = |finding: &ReportedFinding| {
+        let goal = |finding: &Finding| {
             self.tried.iter().find(|(tried_remedy, _)| is_about(finding, tried_remedy)).map(|(_, goal)| *goal)
         };
-        let is_price = |finding: &ReportedFinding| {
-            finding.is_about_requests() && matches!(goal(finding), Some(Goal::OneWriter))
-        };
+        let is_price =
+            |finding: &Finding| finding.is_about_requests() && matches!(goal(finding), Some(Goal::OneWriter));
         let new =
             || self.findings.iter().filter(|finding| !is_known(finding, self.known) && !is_price(finding));
         let of_service = new().find(|finding| is_about(finding, remedy));
@@ -148,7 +147,7 @@ impl Comparison<'_> {
     }
 }
 
-fn is_about(finding: &ReportedFinding, remedy: &Remedy) -> bool {
+fn is_about(finding: &Finding, remedy: &Remedy) -> bool {
     finding.service.as_ref() == Some(&remedy.name)
 }
 
@@ -174,7 +173,7 @@ fn prepare<'a>(
 
 /// True if the plan already has a finding that the runs with remedies show. What remains of a loss of requests is
 /// known, too.
-fn is_known(new: &ReportedFinding, known: &[ReportedFinding]) -> bool {
+fn is_known(new: &Finding, known: &[Finding]) -> bool {
     known.iter().filter(|old| old.service == new.service).any(|old| {
         let is_same = (old.code, &old.subject) == (new.code, &new.subject);
         let is_price_of_safe_data = old.is_transient && old.level == Level::Note;

@@ -3,8 +3,8 @@ use std::cell::OnceCell;
 use std::sync::Arc;
 
 use dumps::secrets::may_be_shown;
-use scenarios::edit::editor::{apply, put, Edit, New, Splice, Style, quoted};
 use scenarios::edit::document::ROOT;
+use scenarios::edit::editor::{Edit, New, Splice, Style, apply, put, quoted};
 use sim_core::model::command::{ServiceCreate, StackDeploy};
 use stacks::syntax::version_needed;
 use stacks::{Client, StackFile};

@@ -1,8 +1,8 @@
 //! Which rules of [`advice`] can help a service, and the settings that they give it.
 use std::sync::Arc;
 
-use advice::rules::named::STOP_FIRST;
 use advice::repairs::repairs_for;
+use advice::rules::named::STOP_FIRST;
 use advice::{RULES, Rule, ServiceOption, SettingValue, Symptom};
 use scenarios::edit::editor::quoted;
 use scenarios::sites::{Route, Source, request_sources};

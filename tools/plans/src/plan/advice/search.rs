@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use advice::search::{Experiment, Subject, search};
 use advice::{Rule, ServiceOption, Symptom};
-use sim_core::kernel::{SortIndirect, SimDuration, SortedSet};
+use sim_core::kernel::{SimDuration, SortIndirect, SortedSet};
 
 use super::remedy::{Drafter, Remedy, sets, sets_label, with_remedies};
 use from_stack::inputs::Prepared;

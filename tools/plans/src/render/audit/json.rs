@@ -1,10 +1,9 @@
 //! An audit for programs.
-use reports::analysis::sites::Site;
 use reports::formats::obstacles::breakdown_json;
-use serde_json::{Value, json};
-use sim_core::model::obstacle::ObstacleKind;
-use sim_core::kernel::SimDuration;
 use reports::formats::sites::site_json;
+use serde_json::{Value, json};
+use sim_core::kernel::SimDuration;
+use sim_core::model::obstacle::ObstacleKind;
 
 use crate::audit::{Audit, ProfileText, Risk, RiskCase, SingleNode};
 use crate::findings::Level;

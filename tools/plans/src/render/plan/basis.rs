@@ -1,12 +1,12 @@
 //! The last lines: the inputs and the assumptions.
 use reports::{counted, plural};
 
+use crate::findings::{Finding, Level, Topic};
+use crate::plan::{Plan, merged};
 use from_stack::assumption::Assumption;
-use crate::findings::{Level, ReportedFinding, Topic};
 use from_stack::inputs::shared_folders;
 use from_stack::inputs::shown::listing;
 use from_stack::inputs::stated::IGNORED_KEY;
-use crate::plan::{PlanReport, merged};
 use from_stack::words::{Names, distinct, list, plain};
 
 /// The most characters of the names of unknown values without details.
@@ -14,10 +14,9 @@ const NAMES_WIDTH: usize = 45;
 
 /// What plans for one cluster rest on. Each sentence is there once. Without details, there are only the unknowns and the
 /// assumptions that bear on a printed figure or finding.
-pub(super) fn sentences(reports: &[&PlanReport], with_details: bool) -> Vec<String> {
-    let tried: Vec<&PlanReport> =
-        reports.iter().copied().filter(|report| report.plan.basis.runs > 0).collect();
-    let assumes_pull = tried.iter().any(|report| report.plan.basis.assumes_pull);
+pub(super) fn sentences(reports: &[&Plan], with_details: bool) -> Vec<String> {
+    let tried: Vec<&Plan> = reports.iter().copied().filter(|report| report.basis.runs > 0).collect();
+    let assumes_pull = tried.iter().any(|report| report.basis.assumes_pull);
     let assumptions = merged(reports);
     let mut sentences: Vec<String> = Vec::new();
     if with_details {
@@ -30,22 +29,20 @@ pub(super) fn sentences(reports: &[&PlanReport], with_details: bool) -> Vec<Stri
         sentences.extend(assumptions.into_iter().map(|assumption| assumption.text));
         return distinct(sentences);
     }
-    let says_something = |report: &&PlanReport| {
-        report.plan.changes()
-            || report.is_refused()
-            || report.news().any(|finding| finding.level != Level::Note)
+    let says_something = |report: &&Plan| {
+        report.changes() || report.is_refused() || report.news().any(|finding| finding.level != Level::Note)
     };
     let has_answer = reports.iter().any(says_something);
     // That nothing changes holds only for the time of a dump.
-    let has_dump = tried.iter().any(|report| report.plan.basis.cluster.is_some());
+    let has_dump = tried.iter().any(|report| report.basis.cluster.is_some());
     sentences.extend(based_on(&tried).filter(|_| has_answer || has_dump));
-    let has_before = reports.iter().any(|report| !report.plan.is_new);
+    let has_before = reports.iter().any(|report| !report.is_new);
     sentences
         .extend(assumptions.iter().filter_map(|assumption| sentence_about_unknown(assumption, has_before)));
     let printed = reports
         .iter()
         .flat_map(|report| report.news().chain(report.standing().filter(|finding| finding.is_transient)));
-    let printed: Vec<&ReportedFinding> = printed.collect();
+    let printed: Vec<&Finding> = printed.collect();
     let pull = assumes_pull.then(|| "pulls take 5 s".to_owned());
     let phrases = pull
         .into_iter()
@@ -80,7 +77,7 @@ fn sentence_about_unknown(assumption: &Assumption, has_before: bool) -> Option<S
 }
 
 /// An assumption in a few words. None unless something that is printed depends on it.
-fn phrase(assumption: &Assumption, reports: &[&PlanReport], printed: &[&ReportedFinding]) -> Option<String> {
+fn phrase(assumption: &Assumption, reports: &[&Plan], printed: &[&Finding]) -> Option<String> {
     let subjects = &assumption.subjects;
     let about = |topic: Topic| printed.iter().filter(move |finding| finding.topic() == Some(topic));
     let lacks_node = printed.iter().any(|finding| !finding.nodes.is_empty());
@@ -89,7 +86,7 @@ fn phrase(assumption: &Assumption, reports: &[&PlanReport], printed: &[&Reported
     };
     match assumption.code {
         "start" => {
-            let services = || reports.iter().flat_map(|report| &report.plan.services);
+            let services = || reports.iter().flat_map(|report| &report.services);
             let images = subjects_where(&|image| {
                 services().any(|service| service.image == *image && !service.stays())
             })?;
@@ -119,8 +116,8 @@ fn phrase(assumption: &Assumption, reports: &[&PlanReport], printed: &[&Reported
 }
 
 /// `Based on 3 managers and 5 workers, 20 runs.` None if nothing was simulated.
-fn based_on(reports: &[&PlanReport]) -> Option<String> {
-    let bases = || reports.iter().map(|report| &report.plan.basis);
+fn based_on(reports: &[&Plan]) -> Option<String> {
+    let bases = || reports.iter().map(|report| &report.basis);
     let first = bases().next()?;
     let dump =
         first.cluster.as_deref().map(|name| if name == "-" { "the dump on standard input" } else { name });

@@ -1,14 +1,13 @@
 //! The details of a plan: standing and accepted findings in full, what happens if something else goes wrong, and a run.
 use super::services::SERVICES_MAX;
 use super::{Detail, findings, fold};
-use crate::plan::PlanReport;
+use crate::plan::Plan;
 use from_stack::trial::what_if::{ENDS_AT_ONCE, WhatIf};
 use from_stack::words::span;
 use reports::document::{Block, Language};
 
 /// The details, each part after an empty line.
-pub(super) fn of(report: &PlanReport, with_story: bool) -> Vec<Block> {
-    let plan = &report.plan;
+pub(super) fn of(report: &Plan, with_story: bool) -> Vec<Block> {
     let mut blocks = Vec::new();
     if report.standing().next().is_some() {
         let heading = "Pre-existing findings:";
@@ -27,20 +26,20 @@ pub(super) fn of(report: &PlanReport, with_story: bool) -> Vec<Block> {
     };
     add_table(
         &["what if", "running tasks", "failed requests", "the update"],
-        plan.what_if.iter().zip(&report.what_if_endings).map(what_if_row).collect(),
+        report.what_if.iter().zip(&report.what_if_endings).map(what_if_row).collect(),
     );
-    let reserved = plan.memory.iter().filter(|node| with_story && node.before + node.after > 0);
+    let reserved = report.memory.iter().filter(|node| with_story && node.before + node.after > 0);
     let reserved = reserved.take(SERVICES_MAX).map(|node| {
         let before = format!("{} of {}", gibibytes(node.before), gibibytes(node.total));
         vec![node.node.clone(), before, gibibytes(node.after)]
     });
     add_table(&["node", "memory reserved", "after the deployment"], reserved.collect());
-    if with_story && !plan.story.trim().is_empty() {
+    if with_story && !report.story.trim().is_empty() {
         let run = report
             .story_seed
             .map_or("One of the runs".to_owned(), |seed| format!("The run with seed {seed}"));
-        let introduction = Block::plain(format!("{run}, with the deployment at {}:", plan.begins));
-        let story = Block::Code(Language::Text, plan.story.trim_end().to_owned());
+        let introduction = Block::plain(format!("{run}, with the deployment at {}:", report.begins));
+        let story = Block::Code(Language::Text, report.story.trim_end().to_owned());
         blocks.extend([Block::Gap, introduction, Block::Gap, story]);
     }
     blocks

@@ -7,12 +7,12 @@ use sim_core::kernel::SortIndirect;
 
 use super::Detail;
 use super::standing::by_kind;
-use crate::findings::{Advice, Kind, Level, ReportedFinding, Setting, Topic, in_words, kinds};
-use crate::plan::PlanReport;
+use crate::findings::{Advice, Finding, Kind, Level, Setting, Topic, in_words, kinds};
+use crate::plan::Plan;
 use crate::render::sarif::Rule;
 use from_stack::trial::NodeReason;
 use from_stack::words::{grouped, list, plain, span};
-use reports::document::{Alert, Block, Document, Entry, Language, Region, Span};
+use reports::document::{self, Alert, Block, Document, Entry, Language, Region, Span};
 
 /// How many groups of findings are printed in full without details, and how many findings of each.
 const GROUPS_MAX: usize = 15;
@@ -21,11 +21,11 @@ const MEMBERS_MAX: usize = 5;
 const NODES_MAX: usize = 6;
 
 /// Findings of one kind that have the same advice.
-struct Group<'a>(Vec<&'a ReportedFinding>);
+struct Group<'a>(Vec<&'a Finding>);
 
 impl<'a> Group<'a> {
     /// The groups, in the order of their first findings.
-    fn all(findings: &'a [ReportedFinding]) -> Vec<Self> {
+    fn all(findings: &'a [Finding]) -> Vec<Self> {
         let keyed = findings.iter().enumerate().map(|(index, finding)| {
             let settings = finding.advice.first().map(|advice| &advice.settings);
             // A finding with a table of nodes or a diff has a group to itself.
@@ -44,7 +44,7 @@ impl<'a> Group<'a> {
     }
 
     /// The sentence before a piece of advice of its first finding: where it goes, and what trying it has shown.
-    fn introduction(&self, report: &PlanReport, advice: &Advice) -> String {
+    fn introduction(&self, report: &Plan, advice: &Advice) -> String {
         let finding = self.0[0];
         let were_sent = self.0.iter().all(|finding| report.was_sent_requests(finding.service.as_deref()));
         let service = finding.service.as_deref().unwrap_or_default();
@@ -64,7 +64,7 @@ impl<'a> Group<'a> {
             let worst = all.max_by_key(|advice| (advice.silence, advice.lost)).unwrap_or(advice);
             return format!("Add to each of them ({tried}: {}):", impact(worst));
         }
-        let before = report.plan.services.iter().find(|plan| plan.name == service && plan.converges);
+        let before = report.services.iter().find(|plan| plan.name == service && plan.converges);
         let before = before.map(|plan| span(plan.took.1));
         let took = span(advice.took);
         let instead = before.filter(|before| *before != took).map(|before| format!(" instead of {before}"));
@@ -79,11 +79,11 @@ impl<'a> Group<'a> {
 
 /// The blocks for findings that are already folded, each group after an empty line.
 pub(super) fn blocks<'a>(
-    report: &PlanReport,
-    findings: impl Iterator<Item = &'a ReportedFinding>,
+    report: &Plan,
+    findings: impl Iterator<Item = &'a Finding>,
     detail: Detail,
 ) -> Vec<Block> {
-    let mut findings: Vec<ReportedFinding> = findings.cloned().collect();
+    let mut findings: Vec<Finding> = findings.cloned().collect();
     for finding in &mut findings {
         let run = match (&finding.scenario, finding.seed()) {
             (Some(file), _) => Some(format!("The scenario {} shows it.", file.name)),
@@ -94,9 +94,16 @@ pub(super) fn blocks<'a>(
         };
         finding.reasons.splice(0..0, run);
     }
-    let headlines = |findings: &[&ReportedFinding]| {
+    let headlines = |findings: &[&Finding]| {
         Block::Entries(
-            findings.iter().map(|finding| Entry { reasons: Vec::new(), ..entry(report, finding) }).collect(),
+            findings
+                .iter()
+                .map(|finding| {
+                    let mut entry = entry(report, finding);
+                    entry.finding.why.clear();
+                    entry
+                })
+                .collect(),
         )
     };
     if detail == Detail::Sentences {
@@ -129,7 +136,7 @@ pub(super) fn blocks<'a>(
 }
 
 /// The pre-existing findings that decide the exit code, each in one sentence.
-pub(super) fn decisive(report: &PlanReport) -> Vec<Block> {
+pub(super) fn decisive(report: &Plan) -> Vec<Block> {
     let mut findings = report.decisive();
     if findings.is_empty() {
         return Vec::new();
@@ -144,21 +151,21 @@ pub(super) fn decisive(report: &PlanReport) -> Vec<Block> {
 }
 
 /// Each finding of the plans as it is, with its advice as a sentence, for code scanning.
-pub(in crate::render) fn all(reports: &[PlanReport]) -> Document {
+pub(in crate::render) fn all(reports: &[Plan]) -> Document {
     let advised =
-        |report: &PlanReport, finding: &ReportedFinding| {
+        |report: &Plan, finding: &Finding| {
             let mut entry = entry(report, finding);
             let group = Group(vec![finding]);
             let advice = finding.advice.first();
-            entry.reasons.extend(advice.map(|advice| {
+            entry.finding.why.extend(advice.map(|advice| {
                 format!("{} {}.", group.introduction(report, advice), in_words(&advice.settings))
             }));
             entry
         };
-    let entries = |report: &PlanReport| {
+    let entries = |report: &Plan| {
         Block::Entries(report.findings.iter().map(|finding| advised(report, finding)).collect())
     };
-    Document { name: "plans".to_owned(), blocks: reports.iter().map(entries).collect() }
+    Document::new("plans".to_owned(), reports.iter().map(entries).collect())
 }
 
 pub(in crate::render) fn rules() -> Vec<Rule> {
@@ -182,10 +189,10 @@ fn without_links(markdown: &str) -> String {
 }
 
 /// All findings by kind, each with its number and up to `names_max` of its services.
-pub(super) fn kinds(reports: &[&PlanReport], names_max: usize) -> Block {
+pub(super) fn kinds(reports: &[&Plan], names_max: usize) -> Block {
     let findings =
-        reports.iter().flat_map(|report| report.findings.iter().map(|finding| (&report.plan.stack, finding)));
-    let mut findings: Vec<(&String, &ReportedFinding)> = findings.collect();
+        reports.iter().flat_map(|report| report.findings.iter().map(|finding| (&report.stack, finding)));
+    let mut findings: Vec<(&String, &Finding)> = findings.collect();
     findings
         .sort_indirect_by_key(|(_, finding)| (finding.is_accepted, !finding.is_new, Reverse(finding.level)));
     let named = findings.into_iter().map(|(stack, finding)| {
@@ -212,8 +219,8 @@ pub(super) fn kinds(reports: &[&PlanReport], names_max: usize) -> Block {
 }
 
 /// A finding with its reasons, but without its nodes and advice.
-fn entry(report: &PlanReport, finding: &ReportedFinding) -> Entry {
-    let stack = &report.plan.stack;
+fn entry(report: &Plan, finding: &Finding) -> Entry {
+    let stack = &report.stack;
     let level = finding.level;
     let service = finding.service.as_deref();
     let label = match level {
@@ -224,11 +231,11 @@ fn entry(report: &PlanReport, finding: &ReportedFinding) -> Entry {
     // A finding about the whole stack has no line worth naming.
     let line = finding.at.as_ref().filter(|_| finding.keys != ["services"]);
     Entry {
-        level,
-        label: label.to_owned(),
-        text: sentence(report, finding),
-        place: line.map(|at| format!("{}:{}", plain(&at.file), at.line)),
-        reasons: finding.reasons.clone(),
+        finding: document::Finding {
+            place: line.map(|at| format!("{}:{}", plain(&at.file), at.line)),
+            why: finding.reasons.clone(),
+            ..document::Finding::new(level, label.to_owned(), sentence(report, finding))
+        },
         body: Vec::new(),
         alert: Some(Alert {
             rule: finding.code,
@@ -248,11 +255,13 @@ fn entry(report: &PlanReport, finding: &ReportedFinding) -> Entry {
 
 /// The findings of a group with their reasons. The reasons that they share, the nodes and the advice follow the last
 /// one.
-fn in_full(report: &PlanReport, group: &Group<'_>) -> Block {
+fn in_full(report: &Plan, group: &Group<'_>) -> Block {
     let first = group.0[0];
     let shared = group.shared_reasons();
     let mut entries: Vec<Entry> = group.0.iter().map(|finding| entry(report, finding)).collect();
-    entries.iter_mut().for_each(|entry| entry.reasons.retain(|reason| !shared.contains(&reason.as_str())));
+    entries
+        .iter_mut()
+        .for_each(|entry| entry.finding.why.retain(|reason| !shared.contains(&reason.as_str())));
     let body = &mut entries[group.0.len() - 1].body;
     body.extend((!shared.is_empty()).then(|| Block::plain(format!("For each: {}", shared.join(" ")))));
     if !first.nodes.is_empty() {
@@ -268,7 +277,7 @@ fn in_full(report: &PlanReport, group: &Group<'_>) -> Block {
 }
 
 /// The sentence of a finding, which says if its figures rest on assumed times.
-pub(super) fn sentence(report: &PlanReport, finding: &ReportedFinding) -> String {
+pub(super) fn sentence(report: &Plan, finding: &Finding) -> String {
     match report.rests_on_assumed_times(finding) {
         _ if finding.rests_on_assumed_nodes => {
             format!("{} {}.", finding.text.trim_end_matches('.'), super::summary::ASSUMED_NODES)
@@ -279,7 +288,7 @@ pub(super) fn sentence(report: &PlanReport, finding: &ReportedFinding) -> String
 }
 
 /// The advice of a group: one piece as a diff or as YAML, or several alternatives as a table.
-fn advice(report: &PlanReport, group: &Group<'_>) -> Vec<Block> {
+fn advice(report: &Plan, group: &Group<'_>) -> Vec<Block> {
     let finding = group.0[0];
     let service = group.0[0].service.as_deref();
     let were_sent = report.was_sent_requests(service);
@@ -312,7 +321,7 @@ fn advice(report: &PlanReport, group: &Group<'_>) -> Vec<Block> {
 }
 
 /// What a piece of advice achieves.
-fn advice_result(report: &PlanReport, finding: &ReportedFinding, advice: &Advice, were_sent: bool) -> String {
+fn advice_result(report: &Plan, finding: &Finding, advice: &Advice, were_sent: bool) -> String {
     match report.service(finding.service.as_deref()).is_some_and(|service| service.before() == 0)
         && !were_sent
     {

@@ -1,25 +1,22 @@
 //! Prints a failure once: findings that only follow from another finding become its reasons.
 use sim_core::kernel::{SortedMap, SortedSet};
 
-use crate::findings::{Level, ReportedFinding, Topic, kinds};
-use crate::plan::PlanReport;
+use crate::findings::{Finding, Level, Topic, kinds};
+use crate::plan::Plan;
 
 /// The findings to print, in their order. A finding that only follows from another one of its service becomes a reason
 /// of that one: a failed update is printed under its cause, and so are the requests that it loses.
-pub(super) fn folded<'a>(
-    report: &PlanReport,
-    findings: impl Iterator<Item = &'a ReportedFinding>,
-) -> Vec<ReportedFinding> {
-    let findings: Vec<&ReportedFinding> = findings.collect();
+pub(super) fn folded<'a>(report: &Plan, findings: impl Iterator<Item = &'a Finding>) -> Vec<Finding> {
+    let findings: Vec<&Finding> = findings.collect();
     let mut positions_by_service: SortedMap<Option<&str>, Vec<usize>> = SortedMap::new();
     for (position, finding) in findings.iter().enumerate() {
         positions_by_service.entry(finding.service.as_deref()).or_default().push(position);
     }
-    let failed = report.plan.services.iter().filter(|service| !service.converges);
+    let failed = report.services.iter().filter(|service| !service.converges);
     let failed_services: SortedSet<&str> = failed.map(|service| service.name.as_str()).collect();
 
     // A finding is None here once it has become a reason.
-    let mut printed: Vec<Option<ReportedFinding>> = findings.iter().copied().cloned().map(Some).collect();
+    let mut printed: Vec<Option<Finding>> = findings.iter().copied().cloned().map(Some).collect();
     for (service, positions) in positions_by_service {
         let has_update_failed = service.is_some_and(|name| failed_services.contains(name));
         for &effect in positions.iter().rev() {
@@ -41,14 +38,14 @@ pub(super) fn folded<'a>(
 }
 
 /// True if a finding may have a cause, and has neither advice nor a table of nodes, for which a reason has no room.
-fn can_be_folded(finding: &ReportedFinding) -> bool {
+fn can_be_folded(finding: &Finding) -> bool {
     finding.advice.is_empty()
         && finding.nodes.is_empty()
         && failure_stage(finding).is_some_and(|stage| stage > FailureStage::TasksEnd)
 }
 
 /// True if `cause` explains `effect` and is at least as severe. Both are about the same service.
-fn is_cause_of(cause: &ReportedFinding, effect: &ReportedFinding, has_update_failed: bool) -> bool {
+fn is_cause_of(cause: &Finding, effect: &Finding, has_update_failed: bool) -> bool {
     (has_update_failed || cause.code == kinds::data_damaged::KIND.code)
         && cause.level >= effect.level
         && failure_stage(cause).zip(failure_stage(effect)).is_some_and(|(earlier, later)| earlier < later)
@@ -63,7 +60,7 @@ enum FailureStage {
 }
 
 /// The stage of a failed deployment that a finding reports, if any.
-fn failure_stage(finding: &ReportedFinding) -> Option<FailureStage> {
+fn failure_stage(finding: &Finding) -> Option<FailureStage> {
     let causes = [
         &kinds::data_unusable::KIND,
         &kinds::data_damaged::KIND,

@@ -1,23 +1,14 @@
 //! A plan as JSON. Times are in nanoseconds from the deployment on.
 use reports::formats::obstacles::breakdown_json;
-use scenarios::sites::Site;
-use serde_json::{Map, Value, json};
 use reports::formats::sites::site_json;
+use serde_json::{Map, Value, json};
 
+use crate::findings::{Advice, Finding, Setting};
+use crate::plan::{Plan, PlanSet};
 use from_stack::assumption::Assumption;
 use from_stack::fields::Field;
-use crate::findings::{Advice, ReportedFinding, Setting};
-use crate::plan::{Plan, PlanReport, PlanSet};
 use from_stack::trial::{NodeReason, RequestLoss, ServicePlan, WhatIf};
 use from_stack::words::distinct;
-
-impl Plan {
-    /// The plan as one JSON object. `docs/reference/formats.md` lists its keys.
-    #[must_use]
-    pub fn to_json(&self) -> Value {
-        PlanReport::of(self.clone()).to_json()
-    }
-}
 
 impl PlanSet {
     /// The plans as one JSON object, which has each under `plans`. For a single plan, it is that plan's object.
@@ -31,17 +22,16 @@ impl PlanSet {
             "verdict": self.verdict().name(),
             "changed": self.changes(),
             "new_problem": self.has_new_problem(),
-            "plans": self.reports.iter().map(PlanReport::to_json).collect::<Vec<_>>(),
+            "plans": self.reports.iter().map(Plan::to_json).collect::<Vec<_>>(),
         })
     }
 }
 
-impl PlanReport {
-    /// As [`Plan::to_json`], with what is new, the lines of findings, and the assumptions.
+impl Plan {
+    /// The plan as one JSON object. `docs/reference/formats.md` lists its keys.
     #[must_use]
     pub fn to_json(&self) -> Value {
-        let plan = &self.plan;
-        let basis = &self.plan.basis;
+        let basis = &self.basis;
         let assumed = [basis.assumes_pull.then_some("pull"), basis.cluster.is_none().then_some("cluster")];
         let start = (!self.known_images.is_empty()).then_some("start");
         let codes = self.assumptions.iter().map(|assumption| assumption.code);
@@ -57,9 +47,9 @@ impl PlanReport {
         });
         json!({
             "schema": "swarm-sim/plan/1",
-            "stack": plan.stack,
-            "verdict": plan.verdict().name(),
-            "changed": plan.changes(),
+            "stack": self.stack,
+            "verdict": self.verdict().name(),
+            "changed": self.changes(),
             "new_problem": self.has_new_problem(),
             "broken_now": broken.collect::<Value>(),
             "based_on": {
@@ -74,14 +64,14 @@ impl PlanReport {
                 "assumptions": self.assumptions.iter().map(assumption).collect::<Vec<_>>(),
                 "known_images": self.known_images,
             },
-            "services": plan.services.iter().map(|service| service_json(self, service)).collect::<Vec<_>>(),
+            "services": self.services.iter().map(|service| service_json(self, service)).collect::<Vec<_>>(),
             "intended_services": self.intended.iter().map(|service| service_json(self, service)).collect::<Vec<_>>(),
             "sites": self.sites.as_ref().map(|list| list.sites.iter().map(site_json).collect::<Value>()),
             "left_out": self.sites.as_ref().map(|list| &list.left_out),
-            "new_networks": plan.new_networks,
-            "ignored_keys": plan.ignored_keys,
+            "new_networks": self.new_networks,
+            "ignored_keys": self.ignored_keys,
             "findings": self.findings.iter().map(|finding| finding_json(self, finding)).collect::<Vec<_>>(),
-            "what_if": plan.what_if.iter().map(|case| what_if(self, case)).collect::<Vec<_>>(),
+            "what_if": self.what_if.iter().map(|case| what_if(self, case)).collect::<Vec<_>>(),
         })
     }
 }
@@ -90,7 +80,7 @@ fn assumption(assumption: &Assumption) -> Value {
     json!({ "code": assumption.code, "subjects": assumption.subjects, "text": assumption.text })
 }
 
-fn service_json(report: &PlanReport, service: &ServicePlan) -> Value {
+fn service_json(report: &Plan, service: &ServicePlan) -> Value {
     json!({
         "name": service.name,
         "action": service.action.name(),
@@ -129,7 +119,7 @@ fn field(field: &Field) -> Value {
     object
 }
 
-fn finding_json(report: &PlanReport, finding: &ReportedFinding) -> Value {
+fn finding_json(report: &Plan, finding: &Finding) -> Value {
     let mut object = Map::new();
     let mut set = |key: &str, value: Value| object.insert(key.to_owned(), value);
     set("code", finding.code.into());
@@ -184,7 +174,7 @@ fn settings(settings: &[Setting]) -> Map<String, Value> {
     settings.iter().map(|setting| (setting.path.clone(), setting.value.clone().into())).collect()
 }
 
-fn what_if(report: &PlanReport, case: &WhatIf) -> Value {
+fn what_if(report: &Plan, case: &WhatIf) -> Value {
     let remedy = report.against_bad_release.get(&case.service).filter(|_| case.is_bad_release());
     json!({
         "case": case.case,

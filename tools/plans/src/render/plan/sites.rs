@@ -1,11 +1,11 @@
 //! The sites of a stack in a few lines.
 use reports::document::Block;
 use reports::locale::Locale;
-use sim_core::kernel::{SortIndirect, SortedSet};
 use reports::wording::sites::site_sentences;
+use sim_core::kernel::{SortIndirect, SortedSet};
 
 use super::Detail;
-use crate::plan::PlanReport;
+use crate::plan::Plan;
 use from_stack::words::{key, shortened};
 
 /// The most sites without details.
@@ -13,14 +13,14 @@ const SITES_MAX: usize = 3;
 
 /// The sites, first those with a service that changes. Without details, the paragraph is left out if nothing changes, or if the
 /// model says no more than that each service is a site.
-pub(super) fn paragraph(report: &PlanReport, detail: Detail) -> Option<Block> {
+pub(super) fn paragraph(report: &Plan, detail: Detail) -> Option<Block> {
     let mut list = report.sites.clone()?;
-    let stack = &report.plan.stack;
+    let stack = &report.stack;
     if detail == Detail::Everything {
         return Some(Block::plain(site_sentences(&list, stack, usize::MAX, Locale::ENGLISH).join(" ")));
     }
     let is_obvious = list.left_out.is_empty() && list.sites.iter().all(|site| site.parts().count() == 1);
-    if is_obvious || list.sites.is_empty() || !report.plan.changes() || report.is_refused() {
+    if is_obvious || list.sites.is_empty() || !report.changes() || report.is_refused() {
         return None;
     }
     let changed: SortedSet<&str> =

@@ -1,10 +1,10 @@
 //! What is not news, in few words: the findings that any update has too, and what a bad release would do.
 use reports::{counted, plural};
-use sim_core::kernel::{SortIndirect, SimDuration};
+use sim_core::kernel::{SimDuration, SortIndirect};
 
 use super::summary::{ASSUMED_NODES, ASSUMED_TIMES};
-use crate::findings::{ReportedFinding, Setting, Topic, kinds, summarize_settings};
-use crate::plan::PlanReport;
+use crate::findings::{Finding, Setting, Topic, kinds, summarize_settings};
+use crate::plan::Plan;
 use from_stack::trial::{ServicePlan, WhatIf, what_if};
 use from_stack::words::{distinct, full_list, grouped, list, span};
 
@@ -14,10 +14,10 @@ const KINDS_MAX: usize = 3;
 const SLOW_ROLLBACK: SimDuration = SimDuration::from_secs(300);
 
 /// The pre-existing findings that matter for this change. None if there are none.
-pub(super) fn line(report: &PlanReport) -> Option<String> {
-    let (passing, others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
+pub(super) fn line(report: &Plan) -> Option<String> {
+    let (passing, others): (Vec<&Finding>, Vec<&Finding>) =
         report.standing().filter(|finding| finding.matters()).partition(|finding| finding.is_transient);
-    let (data, others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
+    let (data, others): (Vec<&Finding>, Vec<&Finding>) =
         others.into_iter().partition(|finding| finding.topic() == Some(Topic::Data));
 
     let opening = if data.is_empty() { "As before" } else { "Also as before" };
@@ -36,8 +36,8 @@ pub(super) fn line(report: &PlanReport) -> Option<String> {
 }
 
 /// The problems of the services that the deployment leaves alone. None if there are none.
-pub(super) fn broken(report: &PlanReport) -> Option<String> {
-    let mut findings: Vec<&ReportedFinding> =
+pub(super) fn broken(report: &Plan) -> Option<String> {
+    let mut findings: Vec<&Finding> =
         report.standing().filter(|finding| finding.is_broken_already()).collect();
     let more = findings.split_off(KINDS_MAX.min(findings.len()));
     let mut sentences: Vec<String> =
@@ -47,9 +47,8 @@ pub(super) fn broken(report: &PlanReport) -> Option<String> {
 }
 
 /// `That is inherent for db, which has data.` None if no interruption is inherent.
-fn inherent(findings: &[&ReportedFinding]) -> Option<String> {
-    let inherent: Vec<&ReportedFinding> =
-        findings.iter().copied().filter(|finding| finding.is_inherent).collect();
+fn inherent(findings: &[&Finding]) -> Option<String> {
+    let inherent: Vec<&Finding> = findings.iter().copied().filter(|finding| finding.is_inherent).collect();
     let names = service_names(&inherent);
     let has = plural(names.len() as u64, "has", "have");
     (!names.is_empty()).then(|| format!("That is inherent for {}, which {has} data.", list(&names)))
@@ -57,14 +56,9 @@ fn inherent(findings: &[&ReportedFinding]) -> Option<String> {
 
 /// The flags that tell or do more about the findings of the line. If `--fix` leaves one of the lasting findings as it is,
 /// the text says what it writes.
-fn flags(
-    report: &PlanReport,
-    passing: &[&ReportedFinding],
-    data: &[&ReportedFinding],
-    others: &[&ReportedFinding],
-) -> String {
-    let is_fixed = |finding: &&ReportedFinding| finding.diff.is_some() && finding.unwritten.is_none();
-    let fixed: Vec<&ReportedFinding> = passing.iter().chain(data).copied().filter(is_fixed).collect();
+fn flags(report: &Plan, passing: &[&Finding], data: &[&Finding], others: &[&Finding]) -> String {
+    let is_fixed = |finding: &&Finding| finding.diff.is_some() && finding.unwritten.is_none();
+    let fixed: Vec<&Finding> = passing.iter().chain(data).copied().filter(is_fixed).collect();
     if fixed.is_empty() || !report.offers_fix {
         return "--details".to_owned();
     }
@@ -74,7 +68,7 @@ fn flags(
     let advised = fixed
         .iter()
         .filter_map(|finding| Some((summarize_settings(&finding.advice.first()?.settings), *finding)));
-    let edit = |(settings, group): (String, Vec<&ReportedFinding>)| {
+    let edit = |(settings, group): (String, Vec<&Finding>)| {
         format!("{settings} for {}", list(&service_names(&group)))
     };
     let edits: Vec<String> = grouped(advised).into_iter().map(edit).collect();
@@ -82,12 +76,12 @@ fn flags(
 }
 
 /// `Tried: with X, no request to web fails.`, for the advice that saves all requests. None if there is no such advice.
-fn remedies(findings: &[&ReportedFinding]) -> Option<String> {
+fn remedies(findings: &[&Finding]) -> Option<String> {
     let advised = findings.iter().filter_map(|finding| Some((finding.advice.first()?, *finding)));
     let remedies = advised
         .filter(|(advice, _)| advice.lost == 0)
         .map(|(advice, finding)| (summarize_settings(&advice.settings), finding));
-    let clause = |(settings, group): (String, Vec<&ReportedFinding>)| {
+    let clause = |(settings, group): (String, Vec<&Finding>)| {
         let mut advised =
             group.iter().flat_map(|finding| finding.advice.first()).flat_map(|advice| &advice.settings);
         // The deployment that adds a label ends tasks before the proxy has read it.
@@ -104,13 +98,12 @@ fn remedies(findings: &[&ReportedFinding]) -> Option<String> {
 }
 
 /// `db and worker restart (...); some requests to web fail`
-fn interruptions(report: &PlanReport, findings: &[&ReportedFinding]) -> String {
-    let is_restart = |finding: &&ReportedFinding| {
+fn interruptions(report: &Plan, findings: &[&Finding]) -> String {
+    let is_restart = |finding: &&Finding| {
         let service = report.service(finding.service.as_deref());
         service.is_some_and(ServicePlan::restarts_only_task)
     };
-    let (restarts, others): (Vec<&ReportedFinding>, Vec<&ReportedFinding>) =
-        findings.iter().copied().partition(is_restart);
+    let (restarts, others): (Vec<&Finding>, Vec<&Finding>) = findings.iter().copied().partition(is_restart);
     let mut clauses = Vec::new();
     if !restarts.is_empty() {
         clauses.push(restart_clause(report, &restarts));
@@ -124,12 +117,11 @@ fn interruptions(report: &PlanReport, findings: &[&ReportedFinding]) -> String {
 }
 
 /// `db restarts (one replica; down for up to 12 s)`, for services whose only task is replaced.
-fn restart_clause(report: &PlanReport, restarts: &[&ReportedFinding]) -> String {
+fn restart_clause(report: &Plan, restarts: &[&Finding]) -> String {
     let names = service_names(restarts);
     let count = names.len() as u64;
-    let is_measured = |finding: &&ReportedFinding| {
-        finding.counts_start || report.was_sent_requests(finding.service.as_deref())
-    };
+    let is_measured =
+        |finding: &&Finding| finding.counts_start || report.was_sent_requests(finding.service.as_deref());
     let time = if restarts.iter().any(|finding| report.rests_on_assumed_times(finding)) {
         format!("down at least as long as {} to start", plural(count, "it takes", "they take"))
     } else if restarts.iter().all(is_measured) {
@@ -146,7 +138,7 @@ fn restart_clause(report: &PlanReport, restarts: &[&ReportedFinding]) -> String 
 }
 
 /// `for up to 12 s`: the longest interruption among these findings, and whether it rests on assumed times.
-fn longest_time(report: &PlanReport, findings: &[&ReportedFinding]) -> String {
+fn longest_time(report: &Plan, findings: &[&Finding]) -> String {
     let times = findings.iter().filter_map(|finding| finding.times);
     let lengths = times.map(|(from, to)| to.as_nanos().saturating_sub(from.as_nanos()));
     let partial_losses = findings.iter().filter_map(|finding| Some(finding.partial_loss?.as_nanos()));
@@ -170,7 +162,7 @@ struct Interruption<'a> {
 }
 
 impl<'a> Interruption<'a> {
-    fn of(report: &PlanReport, finding: &'a ReportedFinding) -> Self {
+    fn of(report: &Plan, finding: &'a Finding) -> Self {
         let is_outage = finding.code == kinds::outage::KIND.code;
         Interruption {
             is_outage,
@@ -196,9 +188,9 @@ impl<'a> Interruption<'a> {
 }
 
 /// The first finding of each of the worst kinds in short, and the number of the others.
-fn summary_by_kind(opening: &str, findings: &[&ReportedFinding]) -> Option<String> {
+fn summary_by_kind(opening: &str, findings: &[&Finding]) -> Option<String> {
     let kinds = grouped(findings.iter().map(|finding| (finding.code, *finding)));
-    let sentence = |(_, group): &(&str, Vec<&ReportedFinding>)| {
+    let sentence = |(_, group): &(&str, Vec<&Finding>)| {
         let more =
             if group.len() > 1 { format!(", and {} more like it", group.len() - 1) } else { String::new() };
         let remedy =
@@ -214,7 +206,7 @@ fn summary_by_kind(opening: &str, findings: &[&ReportedFinding]) -> Option<Strin
 }
 
 /// The services of findings, each once.
-fn service_names<'a>(findings: &[&'a ReportedFinding]) -> Vec<&'a str> {
+fn service_names<'a>(findings: &[&'a Finding]) -> Vec<&'a str> {
     distinct(
         findings
             .iter()
@@ -224,8 +216,8 @@ fn service_names<'a>(findings: &[&'a ReportedFinding]) -> Vec<&'a str> {
 }
 
 /// `outage (db, worker), key-ignored`
-pub(super) fn by_kind(findings: &[&ReportedFinding]) -> String {
-    let kind = |(code, group): (&str, Vec<&ReportedFinding>)| match service_names(&group).as_slice() {
+pub(super) fn by_kind(findings: &[&Finding]) -> String {
+    let kind = |(code, group): (&str, Vec<&Finding>)| match service_names(&group).as_slice() {
         [] => code.to_owned(),
         names => format!("{code} ({})", names.join(", ")),
     };
@@ -293,9 +285,9 @@ impl BadReleaseEnding {
 }
 
 /// What happens if a new image is missing or broken: for each service, the worse of the two.
-pub(super) fn bad_release(report: &PlanReport) -> Option<String> {
+pub(super) fn bad_release(report: &Plan) -> Option<String> {
     let worst = |service: &ServicePlan| {
-        let cases = report.plan.what_if.iter().filter(|case| case.service == service.name && case.before > 0);
+        let cases = report.what_if.iter().filter(|case| case.service == service.name && case.before > 0);
         let cases: Vec<&WhatIf> = cases.filter(|case| case.is_bad_release()).collect();
         let ending = cases.iter().filter_map(|case| BadReleaseEnding::of(case)).min()?;
         let causes = cases.iter().filter(|case| BadReleaseEnding::of(case) == Some(ending));
@@ -303,7 +295,7 @@ pub(super) fn bad_release(report: &PlanReport) -> Option<String> {
             causes.map(|case| if case.case == what_if::IMAGE_MISSING { "missing" } else { "broken" });
         Some((ending, causes.collect::<Vec<_>>().join(" or ")))
     };
-    let services = report.plan.services.iter().filter(|service| service.converges);
+    let services = report.services.iter().filter(|service| service.converges);
     let mut groups = grouped(services.filter_map(|service| Some((worst(service)?, service.name.as_str()))));
     groups.sort_indirect();
     let is_single = matches!(groups.as_slice(), [(_, names)] if names.len() == 1);

@@ -2,10 +2,10 @@
 use reports::{counted, plural};
 
 use super::{Detail, findings, standing};
-use crate::findings::{Level, ReportedFinding, Topic, kinds};
-use from_stack::inputs::stated::HOW_TO_STATE;
+use crate::findings::{Finding, Level, Topic, kinds};
 use crate::plan::further_trials::SINGLE_NODE;
-use crate::plan::{PlanReport, is_calm};
+use crate::plan::{Plan, is_calm};
+use from_stack::inputs::stated::HOW_TO_STATE;
 use from_stack::trial::{Action, End, Ending, ServicePlan};
 use from_stack::words::{full_list, list, plain, shortened, span, spans};
 use reports::document::Block;
@@ -28,29 +28,27 @@ const NOT_SIMULATED: [&str; 9] = [
     kinds::variable_missing::KIND.code,
 ];
 
-impl PlanReport {
+impl Plan {
     /// The heading, which says what changes. A comment leads with the verdict instead: the first problem among `news`,
     /// the new findings as they are printed.
-    pub(super) fn heading(&self, news: &[ReportedFinding], detail: Detail) -> Block {
+    pub(super) fn heading(&self, news: &[Finding], detail: Detail) -> Block {
         if !detail.is_comment() {
             return Block::Heading(format!("{}.", self.changes()));
         }
-        let plan = &self.plan;
         let verdict = match news.iter().find(|finding| finding.level == Level::Problem) {
             Some(problem) => Some(findings::sentence(self, problem).trim_end_matches('.').to_owned()),
-            None => self.all_clear().filter(|_| plan.changes() && !plan.is_new).map(str::to_owned),
+            None => self.all_clear().filter(|_| self.changes() && !self.is_new).map(str::to_owned),
         };
         let title =
-            verdict.map_or_else(|| self.changes(), |verdict| format!("{}: {verdict}", plain(&plan.stack)));
+            verdict.map_or_else(|| self.changes(), |verdict| format!("{}: {verdict}", plain(&self.stack)));
         Block::Heading(shortened(&title))
     }
 
     /// `shop: 1 service changes, 2 stay as they are`
     fn changes(&self) -> String {
-        let plan = &self.plan;
-        let stack = plain(&plan.stack);
-        if self.is_refused() && (!plan.changes() || !self.intended.is_empty()) {
-            let is_chance = |finding: &ReportedFinding| {
+        let stack = plain(&self.stack);
+        if self.is_refused() && (!self.changes() || !self.intended.is_empty()) {
+            let is_chance = |finding: &Finding| {
                 finding.topic() == Some(Topic::Refusal) && finding.subject == kinds::refused::BY_CHANCE
             };
             return format!(
@@ -62,15 +60,15 @@ impl PlanReport {
                 }
             );
         }
-        if plan.is_new {
-            let tasks: u64 = plan.services.iter().map(|service| service.new).sum();
+        if self.is_new {
+            let tasks: u64 = self.services.iter().map(|service| service.new).sum();
             let mut parts = vec![counted(self.count_of(Action::Create), "service"), counted(tasks, "task")];
-            if plan.new_networks > 0 {
-                parts.push(counted(plan.new_networks, "network"));
+            if self.new_networks > 0 {
+                parts.push(counted(self.new_networks, "network"));
             }
             return format!("{stack} is new: {}", parts.join(", "));
         }
-        if !plan.changes() {
+        if !self.changes() {
             let may_move = self.news().any(|finding| finding.code == kinds::image_may_have_moved::KIND.code);
             return format!(
                 "{stack}: {}",
@@ -87,12 +85,11 @@ impl PlanReport {
     }
 
     fn count_of(&self, action: Action) -> u64 {
-        self.plan.services.iter().filter(|service| service.action == action).count() as u64
+        self.services.iter().filter(|service| service.action == action).count() as u64
     }
 
     /// `1 service changes, 2 stay as they are`, for a stack that exists and changes.
     fn counted_changes(&self) -> String {
-        let plan = &self.plan;
         let ends_with =
             |service: &ServicePlan, ending: Ending| self.endings.get(&service.name) == Some(&ending);
         let rerun_count = plan
@@ -125,19 +122,17 @@ impl PlanReport {
             let subject = if parts.is_empty() { counted(number, "service") } else { number.to_string() };
             parts.push(format!("{subject} {}", plural(number, singular, several)));
         }
-        if parts.is_empty() { counted(plan.new_networks, "new network") } else { parts.join(", ") }
+        if parts.is_empty() { counted(self.new_networks, "new network") } else { parts.join(", ") }
     }
 
     /// What follows the new findings: the summary, what is standing, what a bad release does, and what is accepted.
     pub(super) fn closing_lines(&self) -> Vec<String> {
-        let accepted: Vec<&ReportedFinding> =
-            self.findings.iter().filter(|finding| finding.is_accepted).collect();
+        let accepted: Vec<&Finding> = self.findings.iter().filter(|finding| finding.is_accepted).collect();
         let accepted = (!accepted.is_empty()).then(|| format!("Accepted: {}.", standing::by_kind(&accepted)));
         let is_calm = is_calm(&self.findings);
-        let summary =
-            (is_calm && self.plan.changes()).then(|| self.summary()).filter(|line| !line.is_empty());
+        let summary = (is_calm && self.changes()).then(|| self.summary()).filter(|line| !line.is_empty());
         let bad_release = standing::bad_release(self).filter(|_| is_calm);
-        let is_marked = |finding: &ReportedFinding| {
+        let is_marked = |finding: &Finding| {
             finding.rests_on_assumed_nodes
                 && (finding.is_new || finding.level != Level::Note)
                 && !finding.is_accepted
@@ -160,7 +155,7 @@ impl PlanReport {
 
     /// `no problem found`, or `no new problem` if there are standing ones. None if there is a new problem or warning.
     fn all_clear(&self) -> Option<&'static str> {
-        let matters = ReportedFinding::matters;
+        let matters = Finding::matters;
         match (
             self.news().any(matters),
             self.standing().any(matters)
@@ -186,7 +181,7 @@ impl PlanReport {
 
     /// The verdict, how long the deployment takes, and what happens to requests. It may be empty.
     fn summary(&self) -> String {
-        let deployed = self.plan.services.iter();
+        let deployed = self.services.iter();
         let deployed: Vec<&ServicePlan> =
             deployed.filter(|service| matches!(service.action, Action::Create | Action::Update)).collect();
         let least = deployed.iter().map(|service| service.took.0).max().unwrap_or_default();
@@ -204,7 +199,7 @@ impl PlanReport {
                 false => String::new(),
             };
         }
-        if self.plan.is_new && converges {
+        if self.is_new && converges {
             return format!("Everything runs after {time}.");
         }
         let mut sentences: Vec<String> =
@@ -212,7 +207,7 @@ impl PlanReport {
         let replaced: Vec<&ServicePlan> =
             deployed.iter().copied().filter(|service| service.replaced > 0).collect();
         if converges && replaced.is_empty() && most.is_zero() {
-            let stops = self.plan.services.iter().any(|service| service.stopped > 0)
+            let stops = self.services.iter().any(|service| service.stopped > 0)
                 || self.endings.values().any(|ending| *ending == Ending::RunsAgain);
             sentences.extend((!stops).then(|| "No task is replaced.".to_owned()));
         } else if converges {
@@ -246,7 +241,7 @@ impl PlanReport {
             list(&services.iter().map(|service| &service.name).collect::<Vec<_>>())
         };
         let is_all = unsent.is_empty()
-            && self.plan.services.iter().all(|service| service.lost == 0 && !has_finding(service));
+            && self.services.iter().all(|service| service.lost == 0 && !has_finding(service));
         let failed = sent.iter().map(|service| service.lost).max().map(|lost| match lost {
             0 if is_all => "No request fails.".to_owned(),
             0 => format!("No request to {} fails.", names(&sent)),
@@ -286,26 +281,24 @@ impl PlanReport {
 }
 
 /// `2 of 14 stacks change, 1 has a new problem`
-pub(super) fn heading_of_all(reports: &[&PlanReport], detail: Detail) -> Block {
-    let count = |has: fn(&PlanReport) -> bool| reports.iter().filter(|report| has(report)).count() as u64;
+pub(super) fn heading_of_all(reports: &[&Plan], detail: Detail) -> Block {
+    let count = |has: fn(&Plan) -> bool| reports.iter().filter(|report| has(report)).count() as u64;
     let all = counted(reports.len() as u64, "stack");
-    let changes = match count(|report| {
-        report.plan.changes() || report.is_refused() && report.has_new_problem()
-    }) {
-        0 if count(PlanReport::has_uncompared) > 0 => format!("None of {all} changes in what was compared"),
+    let changes = match count(|report| report.changes() || report.is_refused() && report.has_new_problem()) {
+        0 if count(Plan::has_uncompared) > 0 => format!("None of {all} changes in what was compared"),
         0 => format!("None of {all} changes"),
         changed => format!("{changed} of {all} {}", plural(changed, "changes", "change")),
     };
     let end = if detail.is_comment() { "" } else { "." };
-    Block::Heading(match count(PlanReport::has_new_problem) {
+    Block::Heading(match count(Plan::has_new_problem) {
         0 => format!("{changes}{end}"),
         harmed => format!("{changes}, {harmed} {} a new problem{end}", plural(harmed, "has", "have")),
     })
 }
 
 /// The line for stacks that do not change. None if there are none.
-pub(super) fn unchanged(reports: &[&PlanReport]) -> Option<String> {
-    let names: Vec<String> = reports.iter().map(|report| plain(&report.plan.stack)).collect();
+pub(super) fn unchanged(reports: &[&Plan]) -> Option<String> {
+    let names: Vec<String> = reports.iter().map(|report| plain(&report.stack)).collect();
     let standing = match reports.iter().map(|report| report.standing().count() as u64).sum() {
         0 => String::new(),
         count => format!(", with {} (--details)", counted(count, "pre-existing finding")),

@@ -5,7 +5,7 @@ use sim_core::model::ProxyProblem::MissingReference;
 
 use super::subject;
 use crate::findings::reach::{Layout, Routed, full_name};
-use crate::findings::{Failing, ReportedFinding};
+use crate::findings::{Failing, Finding};
 use from_stack::words::{Names, distinct, list, plain};
 
 /// The other services that refer to a definition of `owner` which the proxy misses, each with the name of the
@@ -31,7 +31,7 @@ fn definition_kind(owner: &Routed<'_>, name: &str) -> Option<&'static str> {
 }
 
 /// Adds the dropped routers to the finding about the skipped service, in place of findings of their own.
-pub(super) fn merge(findings: &mut Vec<ReportedFinding>, after: &Layout<'_>, before: &Layout<'_>) {
+pub(super) fn merge(findings: &mut Vec<Finding>, after: &Layout<'_>, before: &Layout<'_>) {
     let mut explained = SortedSet::new();
     for owner in after.routed.iter().filter(|routed| !routed.notices.is_empty()) {
         let name = Some(after.name(owner.service));

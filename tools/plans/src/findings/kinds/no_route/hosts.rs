@@ -3,11 +3,11 @@ use sim_core::model::ProxyProblem;
 use sim_core::proxy::{DeclaredRoute, RouteKind};
 
 use super::RouteCheck;
-use crate::findings::{Failing, Level, ReportedFinding, claim};
+use crate::findings::{Failing, Finding, Level, claim};
 
 impl RouteCheck<'_> {
     /// Reports the first rule that can never match: its host name has a port, a scheme or a path, or it asks for two at once.
-    pub(super) fn never_matches(&self) -> Option<ReportedFinding> {
+    pub(super) fn never_matches(&self) -> Option<Finding> {
         let is_dead = |route: &&DeclaredRoute| {
             route.kind != RouteKind::Stream
                 && !route.urls.is_empty()

@@ -1,13 +1,13 @@
 //! Routers that use a middleware which does not exist, or which only another stack or a file can define.
 use scenarios::suggest::closest;
-use sim_core::proxy::traefik::keys::Section;
 use sim_core::kernel::SortedSet;
 use sim_core::model::ProxyProblem;
+use sim_core::proxy::traefik::keys::Section;
 use sim_core::proxy::{DeclaredRoute, RouteKind};
 
 use super::{MISSING, RouteCheck};
 use crate::findings::reach::{LabelPlace, Layout, in_labels};
-use crate::findings::{Failing, Level, ReportedFinding};
+use crate::findings::{Failing, Finding, Level};
 
 /// The names of the middlewares that the labels of any service define, before and after the change.
 pub(super) struct Definitions<'a> {
@@ -32,7 +32,7 @@ impl<'a> Definitions<'a> {
 
 impl RouteCheck<'_> {
     /// One finding for each use of a middleware that is missing, or may be.
-    pub(super) fn missing_middlewares(&self, definitions: &Definitions<'_>) -> Vec<ReportedFinding> {
+    pub(super) fn missing_middlewares(&self, definitions: &Definitions<'_>) -> Vec<Finding> {
         let unused = self.unused_middlewares();
         let mut findings = Vec::new();
         for route in self.routes() {
@@ -60,7 +60,7 @@ impl RouteCheck<'_> {
         route: &DeclaredRoute,
         used: &str,
         definitions: &Definitions<'_>,
-    ) -> Option<ReportedFinding> {
+    ) -> Option<Finding> {
         let notice = self.routed.notices.iter().find(|notice| {
             let logged_name =
                 if notice.problem == ProxyProblem::MissingReference { in_labels(used) } else { Some(used) };
@@ -125,12 +125,7 @@ impl RouteCheck<'_> {
     }
 
     /// Warns that `route` is dropped unless the middleware `used` exists.
-    fn middleware_warning(
-        &self,
-        route: &DeclaredRoute,
-        used: &String,
-        remedy: String,
-    ) -> Option<ReportedFinding> {
+    fn middleware_warning(&self, route: &DeclaredRoute, used: &String, remedy: String) -> Option<Finding> {
         let name = &self.name;
         let text =
             format!("Traefik drops the router {} of {name} unless the middleware {used} exists.", route.name);

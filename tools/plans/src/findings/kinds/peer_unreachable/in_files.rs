@@ -5,12 +5,12 @@ use sim_core::model::command::ServiceCreate;
 
 use super::{Flaw, KIND, Mention, MentionCheck, share_network};
 use crate::findings::reach::{Layout, full_name};
-use crate::findings::{Level, ReportedFinding};
+use crate::findings::{Finding, Level};
 use from_stack::inputs::SourceView;
 
 /// The findings about hosts in configuration files, each with the full names of the caller and the callee. They are
 /// warnings, as a program may not use all of a file.
-pub(super) fn check<'a>(after: &Layout<'a>, before: &Layout<'a>) -> Vec<([&'a str; 2], ReportedFinding)> {
+pub(super) fn check<'a>(after: &Layout<'a>, before: &Layout<'a>) -> Vec<([&'a str; 2], Finding)> {
     after.sources.iter().flat_map(|source| check_stack(*source, after, before)).collect()
 }
 
@@ -18,7 +18,7 @@ fn check_stack<'a>(
     source: SourceView<'a>,
     after: &Layout<'a>,
     before: &Layout<'a>,
-) -> Vec<([&'a str; 2], ReportedFinding)> {
+) -> Vec<([&'a str; 2], Finding)> {
     let [now, earlier] = [after, before].map(|layout| Directory::of(&layout.services));
     let callers = || source.deploy.services.iter();
     let mut findings = Vec::new();

@@ -4,11 +4,9 @@ use std::ops::Range;
 use sim_core::kernel::SimTime;
 use sim_core::model::obstacle::ObstacleKind;
 
-use super::{Writer, sentences, tables};
-use crate::formats::document::html::escape;
-use crate::formats::document::report::{FindingEntry, RecoveryEntry};
+use super::{Writer, escape, label, sentences, tables};
+use crate::formats::document::{Finding, Incident, RecoveryEntry};
 use crate::say;
-use crate::wording::answer::FindingText;
 use crate::wording::obstacles::Segment;
 use crate::wording::text::Tone;
 
@@ -20,7 +18,7 @@ const ROWS_MAX: usize = 200;
 const HUES: usize = 8;
 
 impl<'a> Writer<'a> {
-    pub(super) fn incidents(&mut self, incidents: &'a [FindingEntry]) {
+    pub(super) fn incidents(&mut self, incidents: &'a [Incident]) {
         let mut rows = Vec::new();
         for incident in incidents {
             if incident.is_major {
@@ -64,10 +62,10 @@ impl<'a> Writer<'a> {
         self.folded_table("report-further-recoveries", &["column-began", "column-recovery"], rows);
     }
 
-    fn incident(&mut self, incident: &'a FindingEntry) {
+    fn incident(&mut self, incident: &'a Incident) {
         self.begin_entry(&incident.period, &incident.began);
-        let FindingText { severity, headline, further_costs, why, fixes } = &incident.text;
-        self.html += &format!("<h3>{} {}</h3>\n", self.label(*severity), sentences(headline));
+        let Finding { headline, further_costs, why, fixes, .. } = &incident.finding;
+        self.html += &format!("<h3>{} {}</h3>\n", label(&incident.finding), sentences(headline));
         further_costs.iter().for_each(|costs| self.paragraph(Tone::Plain, costs));
         if !why.is_empty() {
             self.html += &format!(
@@ -77,18 +75,7 @@ impl<'a> Writer<'a> {
             );
         }
         for fix in fixes {
-            let label = escape(&say!(self.locale, "answer-fix"));
-            self.html += &format!("<p class=\"r-repair\"><b>{label}</b> {}", sentences(&fix.sentence));
-            for (edit, place) in &fix.edits {
-                let place =
-                    place.as_ref().map(|place| format!(" {}:{}", place.file, place.line)).unwrap_or_default();
-                self.html += &format!(
-                    "<br><code>{}</code><span class=\"r-faint\">{}</span>",
-                    escape(edit),
-                    escape(&place)
-                );
-            }
-            self.html += "</p>\n";
+            self.fix(&say!(self.locale, "answer-fix"), fix);
         }
         for recovery in incident.recoveries.iter().take(RECOVERIES_MAX) {
             self.recovery("h4", recovery);

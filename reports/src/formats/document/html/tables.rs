@@ -1,7 +1,6 @@
 //! The tables of a report as HTML. Each cell repeats the name of its column, which a narrow screen shows above it.
-use super::{class, sentences};
-use crate::formats::document::html::escape;
-use crate::formats::document::report::Check;
+use super::{class, escape, sentences};
+use crate::formats::document::Check;
 use crate::say;
 use crate::wording::locale::Locale;
 use crate::wording::table::Table;
