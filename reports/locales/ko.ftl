@@ -4000,7 +4000,7 @@ mission-return = 미션으로 돌아가기
 mission-open-file = 미션 파일 열기
 mission-save = 내 명령 저장
 
-## 미션의 본문. 영어 원문은 scenarios/missions에 있습니다.
+## 미션의 본문. 영어 원문은 tools/missions에 있습니다.
 
 mission-who-knows-the-swarm = 누가 스웜을 알고 있을까?
     .intro-1 = 컨테이너는 nginx 같은 이미지로 시작해서 격리된 채 실행되는 프로그램입니다. 노드는 스웜에 속한, Docker가 설치된 머신입니다. 서비스는 같은 컨테이너를 여러 개 실행해 달라는 요청이고, 그 하나하나가 레플리카입니다. 스웜은 레플리카를 태스크로 실행합니다.

@@ -1,4 +1,4 @@
-# Run it with --also kubernetes; docs/kubernetes.md explains the difference. The manager is drained, so that both
+# Run it with --also kubernetes; the manual explains the difference. The manager is drained, so that both
 # systems have the same nodes for replicas.
 name: kubernetes-crashing-update
 about: The new version crashes after a second, and has no health check. Swarm pauses, while Kubernetes takes each start for a success.

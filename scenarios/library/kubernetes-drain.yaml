@@ -1,4 +1,4 @@
-# Run it with --also kubernetes; docs/kubernetes.md explains the difference. The manager is drained, so that both
+# Run it with --also kubernetes; the manual explains the difference. The manager is drained, so that both
 # systems have the same nodes for replicas.
 name: kubernetes-drain
 about: A node is drained. Swarm stops all its tasks at once; Kubernetes keeps the global one, and can keep to a disruption budget.

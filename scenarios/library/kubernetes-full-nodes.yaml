@@ -1,4 +1,4 @@
-# Run it with --also kubernetes; docs/kubernetes.md explains the difference. The manager is drained, so that both
+# Run it with --also kubernetes; the manual explains the difference. The manager is drained, so that both
 # systems have the same nodes for replicas.
 name: kubernetes-full-nodes
 about: An update on full nodes. Swarm makes room by stopping a replica, and Kubernetes waits for room for an extra one.

@@ -1,4 +1,4 @@
-# Run it with --also kubernetes; docs/kubernetes.md explains the difference. The manager is drained, so that both
+# Run it with --also kubernetes; the manual explains the difference. The manager is drained, so that both
 # systems have the same nodes for replicas.
 name: kubernetes-most-nodes-die
 about: Three of five nodes die. Swarm replaces all their replicas, while Kubernetes suspects the network and stops evicting.

@@ -1,4 +1,4 @@
-# Run it with --also kubernetes; docs/kubernetes.md explains the difference. The manager is drained, so that both
+# Run it with --also kubernetes; the manual explains the difference. The manager is drained, so that both
 # systems have the same nodes for replicas.
 name: kubernetes-never-healthy
 about: The new version never gets healthy. Swarm can roll it back, and Kubernetes only reports it, ten minutes later.

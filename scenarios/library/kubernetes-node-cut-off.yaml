@@ -1,4 +1,4 @@
-# Run it with --also kubernetes; docs/kubernetes.md explains the difference. The manager is drained, so that both
+# Run it with --also kubernetes; the manual explains the difference. The manager is drained, so that both
 # systems have the same nodes for replicas.
 name: kubernetes-node-cut-off
 about: A node is cut off for a while. Swarm moves its replicas away for good, and Kubernetes waits for it.

@@ -1,4 +1,4 @@
-# Run it with --also kubernetes; docs/kubernetes.md explains the difference. The manager is drained, so that both
+# Run it with --also kubernetes; the manual explains the difference. The manager is drained, so that both
 # systems have the same nodes for replicas.
 name: kubernetes-unlike-nodes
 about: Twelve replicas on nodes with 2, 4 and 16 CPUs. Swarm counts tasks, and Kubernetes also weighs what is free.

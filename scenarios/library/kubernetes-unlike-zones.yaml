@@ -1,4 +1,4 @@
-# Run it with --also kubernetes; docs/kubernetes.md explains the difference. The manager is drained, so that both
+# Run it with --also kubernetes; the manual explains the difference. The manager is drained, so that both
 # systems have the same nodes for replicas.
 name: kubernetes-unlike-zones
 about: One zone has one node, and the other has three. Swarm ignores zones unless it is told, and Kubernetes spreads over them.

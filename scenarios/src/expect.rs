@@ -161,6 +161,22 @@ pub enum ServiceCondition {
 }
 
 impl ServiceCondition {
+    /// The key that a file writes for it.
+    #[must_use]
+    pub fn key(&self) -> &'static str {
+        match self {
+            ServiceCondition::Running(_) => "running",
+            ServiceCondition::Completed(_) => "completed",
+            ServiceCondition::Replicas { .. } => "replicas",
+            ServiceCondition::Pending(_) => "pending",
+            ServiceCondition::Tasks(_) => "tasks",
+            ServiceCondition::Update(_) => "update",
+            ServiceCondition::Alive(_) => "alive",
+            ServiceCondition::Data(_) => "data",
+            ServiceCondition::Objective(objective) => objective.key(),
+        }
+    }
+
     /// True if it is about what the managers have stored. The others can be checked after the service is gone.
     pub(crate) fn reads_store(&self) -> bool {
         !matches!(

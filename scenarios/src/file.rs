@@ -28,7 +28,7 @@ pub(crate) use self::controllers::*;
 pub(crate) use self::data::*;
 pub use self::expectations::*;
 pub(crate) use self::failures::*;
-pub(crate) use self::fault_kinds::{FaultSyntax, Targets, is_name};
+pub(crate) use self::fault_kinds::{FaultFile, FaultSyntax, Targets, is_name};
 pub(crate) use self::images::*;
 pub(crate) use self::kubernetes::*;
 pub(crate) use self::programs::*;

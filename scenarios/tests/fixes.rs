@@ -104,7 +104,7 @@ fn trials(scenario: &Scenario, outcome: &RunOutcome, combines: bool) -> Vec<Tria
 }
 
 fn steps(trial: &Trial) -> Vec<FixStep> {
-    trial.remedy(LossCounts::default()).steps().to_vec()
+    trial.remedy(LossCounts::default()).steps
 }
 
 /// The sentence of a fix, and its lines.

@@ -117,7 +117,7 @@ fn a_failed_storm_is_a_small_file_that_fails_again() {
 }
 
 #[test]
-fn storms_with_an_application_bring_about_every_kind_of_extended_fact() {
+fn storms_with_an_application_bring_about_every_kind_of_detail() {
     let mut kinds = BTreeSet::new();
     for seed in 0..3 {
         let text = StormPlan::with_application(seed, 10).text();

@@ -43,7 +43,7 @@ fn the_json_and_the_exit_code_of_swarm_stay_as_they_are() {
     for key in kubernetes.as_object().expect("an object").keys().map(String::as_str).chain(metrics) {
         assert!(manual.contains(&format!("`{key}`")), "the manual lacks `{key}`");
     }
-    assert!(run(&folder, &["run", "a.yaml", "--also", "k8s"]).stdout.contains("running 99"));
+    assert!(run(&folder, &["run", "a.yaml", "--also", "kubernetes"]).stdout.contains("running 99"));
 }
 
 #[test]

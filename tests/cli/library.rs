@@ -9,10 +9,24 @@ mod harness;
 mod measures;
 mod planted;
 mod processes;
+mod promised;
 mod wide;
 mod zones;
 
-const PAGES: &str = concat!(include_str!("../../README.md"), include_str!("../../docs/guides/rust.md"));
+use std::path::Path;
+
+/// The README and all pages of the manual.
+fn pages() -> String {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let read = |path: &Path| std::fs::read_to_string(path).expect("the page is text");
+    let contents = read(&root.join("docs/SUMMARY.md"));
+
+    let mut pages = read(&root.join("README.md"));
+    for link in contents.split("](").skip(1).filter_map(|rest| rest.split(')').next()) {
+        pages += &read(&root.join("docs").join(link));
+    }
+    pages
+}
 
 /// A text without indentation and empty lines.
 fn unindented(text: &str) -> String {
@@ -20,10 +34,11 @@ fn unindented(text: &str) -> String {
 }
 
 #[test]
-fn every_example_of_the_guide_is_a_test() {
+fn every_rust_example_of_the_manual_is_a_test() {
+    let pages = pages();
     let tests = include_str!("library/guide.rs");
     let examples: Vec<&str> =
-        PAGES.split("```rust\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
+        pages.split("```rust\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
     assert!(examples.len() >= 3);
     for example in examples {
         assert!(unindented(tests).contains(&unindented(example)), "not in guide.rs:\n{example}");

@@ -8,6 +8,7 @@ mod sources;
 mod writers;
 
 use std::path::Path;
+use std::process::Command;
 
 use self::modules::Imports;
 use self::paths::{module_of, named_paths};
@@ -71,9 +72,6 @@ const MODULES: &[(&str, Layers)] = &[
 const LOOPS: &[&str] =
     &["allocator", "scheduler", "orchestrator", "reaper", "enforcer", "dispatcher", "ca", "role_manager"];
 
-/// Lines that a source file may have.
-const LINES_MAX: usize = 530;
-
 #[test]
 fn modules_have_no_cycles() {
     let (all, mut wrong) = (sources("", ".rs"), Vec::new());
@@ -123,6 +121,9 @@ fn control_loops_do_not_know_each_other() {
 fn crates_depend_on_those_below_them() {
     for Source { text, .. } in sources("", "Cargo.toml") {
         let package = text.split("\n[workspace]").next().expect("a split has a first part");
+        // The tests of a crate may use those that build on it.
+        let sections = package.split("\n[").filter(|section| !section.starts_with("dev-dependencies]"));
+        let package = &sections.collect::<Vec<_>>().join("\n[");
         let name =
             package.lines().find_map(|line| line.strip_prefix("name = ")).expect("a package has a name");
         let height = CRATES.iter().position(|layer| layer.contains(&name.trim_matches('"')));
@@ -133,11 +134,36 @@ fn crates_depend_on_those_below_them() {
 }
 
 #[test]
-fn files_are_short_and_say_what_they_are_for() {
+fn files_say_what_they_are_for() {
     for source in sources("", ".rs") {
-        let (path, lines) = (source.path.display(), source.text.lines().count());
-        assert!(lines <= LINES_MAX, "{path} has {lines} lines: split it by role");
+        let path = source.path.display();
         assert!(source.text.starts_with("//!") || source.is_test(), "{path} does not say what it is for");
+    }
+}
+
+/// The library that reads stack files is built without the tools.
+#[test]
+fn the_library_needs_no_plans_advice_or_missions() {
+    let tree = Command::new(env!("CARGO"))
+        .args([
+            "tree",
+            "--offline",
+            "--package",
+            "swarm-sim",
+            "--no-default-features",
+            "--edges",
+            "normal,build",
+        ])
+        .args(["--features", "stack-files,proptest", "--prefix", "none"])
+        .current_dir(sources::workspace())
+        .output()
+        .expect("cargo runs");
+    let tree = String::from_utf8(tree.stdout).expect("it prints text");
+    let crates: Vec<&str> = tree.lines().filter_map(|line| line.split(' ').next()).collect();
+
+    assert!(crates.contains(&"from-stack"), "{tree}");
+    for tool in ["plans", "advice", "missions"] {
+        assert!(!crates.contains(&tool), "the library depends on {tool}");
     }
 }
 

@@ -4,10 +4,6 @@ use std::path::{Path, PathBuf};
 
 use crate::sources::{Source, sources, workspace};
 
-/// Released programs and library scenarios name these pages, which only point to their successors.
-const MOVED: [&str; 4] =
-    ["docs/findings.md", "docs/kubernetes.md", "docs/reference/findings.md", "docs/teaching.md"];
-
 /// The lines outside blocks of code.
 fn prose(text: &str) -> impl Iterator<Item = &str> {
     let mut is_code = false;
@@ -66,7 +62,7 @@ fn every_link_and_anchor_resolves() {
 
 #[test]
 fn every_page_that_the_code_names_exists() {
-    let mut named: BTreeSet<String> = MOVED.map(str::to_owned).into();
+    let mut named: BTreeSet<String> = BTreeSet::new();
     for source in sources("", ".rs") {
         let words = source.text.split([' ', '`', '"']).filter(|word| !word.contains('{'));
         named.extend(
@@ -82,8 +78,7 @@ fn the_contents_list_every_page() {
     let pages = sources("docs", ".md");
     let contents = pages.iter().find(|page| page.path.ends_with("SUMMARY.md")).expect("it exists");
     let listed = links(&contents.text).into_iter().map(|link| Path::new("docs").join(link));
-    let listed: BTreeSet<PathBuf> =
-        listed.chain(MOVED.map(PathBuf::from)).chain([contents.path.clone()]).collect();
+    let listed: BTreeSet<PathBuf> = listed.chain([contents.path.clone()]).collect();
     assert_eq!(pages.iter().map(|page| page.path.clone()).collect::<BTreeSet<_>>(), listed);
 }
 

@@ -5,9 +5,6 @@ use std::path::Path;
 use crate::paths::{ModulePath, expand, first_name, module_of, named_paths, names_after};
 use crate::sources::Source;
 
-/// The module that keeps old names at their old places, so that it is both above and below the others.
-const COMPAT: &str = "compat";
-
 /// For each module, those that it uses, each with a file that does.
 pub struct Imports(BTreeMap<String, BTreeMap<String, String>>);
 
@@ -31,7 +28,7 @@ impl Imports {
             Some(prefix) => (prefix, imported_paths(&root.code())),
             None => (Vec::new(), Vec::new()),
         };
-        let modules: BTreeSet<&str> = names_after("mod", &code).filter(|name| *name != COMPAT).collect();
+        let modules: BTreeSet<&str> = names_after("mod", &code).collect();
         let file = |source: &Source| {
             let module = module(source)?.strip_prefix(&prefix[..])?.to_vec();
             modules.contains(module.first()?.as_str()).then(|| File { module, code: source.code() })

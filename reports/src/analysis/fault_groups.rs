@@ -3,7 +3,7 @@
 
 use sim_core::Recording;
 use sim_core::kernel::{SimTime, SortIndirect, SortedMap, SortedSet};
-use sim_core::model::{AppliedFault, FactId, Fault, HostId, Place, SwarmPort};
+use sim_core::model::{AppliedFault, FactId, Fault, Place, SwarmPort};
 
 /// Faults at one instant that differ only in their targets.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -99,7 +99,7 @@ pub(crate) fn fault_groups(recording: &Recording) -> Vec<FaultGroup> {
     for simultaneous in records.chunk_by(|first, second| first.time == second.time) {
         let mut kinds: Vec<(Fault, Vec<&AppliedFault>)> = Vec::new();
         for record in simultaneous {
-            let kind = without_target(&record.kind);
+            let kind = record.kind.without_target();
             match kinds.iter_mut().find(|(known, _)| *known == kind) {
                 Some((_, members)) => members.push(record),
                 None => kinds.push((kind, vec![record])),
@@ -114,36 +114,6 @@ pub(crate) fn fault_groups(recording: &Recording) -> Vec<FaultGroup> {
     }
     groups.sort_indirect_by_key(|group| group.facts[0]);
     groups
-}
-
-/// A copy that is equal for all faults that differ only in their hosts, task or link.
-pub(crate) fn without_target(fault: &Fault) -> Fault {
-    let mut fault = fault.clone();
-    match &mut fault {
-        Fault::Crash { hosts }
-        | Fault::LoseDisk { hosts }
-        | Fault::Kill { hosts, .. }
-        | Fault::Stop { hosts }
-        | Fault::Restart { hosts }
-        | Fault::Freeze { hosts }
-        | Fault::Thaw { hosts }
-        | Fault::DiskFull { hosts, .. }
-        | Fault::FreeDisk { hosts }
-        | Fault::SlowDisk { hosts, .. } => hosts.clear(),
-        Fault::Cut { from, to, .. }
-        | Fault::Heal { from, to, .. }
-        | Fault::Slow { from, to, .. }
-        | Fault::Loss { from, to, .. }
-        | Fault::Block { from, to, .. }
-        | Fault::GossipLoss { from, to, .. } => [*from, *to] = [Place::Host(HostId(0)); 2],
-        Fault::KillTask { task } | Fault::ByHand { task, .. } => task.clear(),
-        Fault::Readdress { .. }
-        | Fault::Push { .. }
-        | Fault::Registry { .. }
-        | Fault::BlockPackets(_)
-        | Fault::UnblockPackets(_) => {}
-    }
-    fault
 }
 
 /// Splits faults of links into sets that each connect every place of one side with every place of the other.

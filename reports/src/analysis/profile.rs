@@ -1,4 +1,4 @@
-//! The profile of a service: what kind of program it is, each part with its evidence. `scenarios-core` derives it.
+//! The profile of a service: what kind of program it is, each part with its evidence. `scenarios` derives it.
 pub use sim_core::model::setup::statements::{Data, Role, Schedule, Statement, Statements};
 use sim_core::model::spec::Mount;
 

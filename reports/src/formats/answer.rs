@@ -90,8 +90,8 @@ fn findings(words: &AnswerWords<'_>, room: Room, first: Emphasis) -> Vec<Block> 
     for (rank, finding) in all.iter().take(room.findings).enumerate() {
         let mut entry = finding_entry(words, finding, if rank == 0 { first } else { Emphasis::Share });
         let least = if rank == 0 && finding.is_lasting { FIRST_FINDING_MIN } else { (0, 0) };
-        entry.text.why.truncate(room.reasons.max(least.0));
-        entry.text.fixes.truncate(room.fixes.max(least.1));
+        entry.finding.why.truncate(room.reasons.max(least.0));
+        entry.finding.fixes.truncate(room.fixes.max(least.1));
         entry.is_major = rank < MAJOR_MAX;
         entries.push(entry);
     }

@@ -18,6 +18,7 @@ pub(crate) use self::costs::Emphasis;
 pub(crate) use self::sites::cost_label;
 use crate::analysis::answer::{Finding, Lead, RunAnswer, WarningTopic};
 use crate::analysis::blame::{Evidence, Measure, Unit};
+use crate::analysis::places::Place;
 use crate::say;
 use crate::wording::anomalies::outcome_sentence;
 use crate::wording::display;
@@ -25,7 +26,7 @@ use crate::wording::entries::entry_clause;
 use crate::wording::locale::Locale;
 use crate::wording::obstacles::{ObstacleWords, tenths};
 use crate::wording::remarks::Remark;
-use crate::wording::text::{Text, Tone, on_one_line, width};
+use crate::wording::text::on_one_line;
 
 /// Puts the answer of a run into one language.
 pub(crate) struct AnswerWords<'a> {

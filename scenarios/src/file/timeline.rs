@@ -1,6 +1,8 @@
 //! The key `timeline` of a scenario file: commands, faults and traffic.
 use super::shapes::tables;
-use super::{DurationOrSpread, InterruptFile, NameList, RatesFile, TextOrList, TextOrTable, YamlText};
+use super::{
+    DurationOrSpread, FaultFile, InterruptFile, NameList, RatesFile, TextOrList, TextOrTable, YamlText,
+};
 use crate::yaml::Spanned;
 
 tables! {
@@ -36,74 +38,6 @@ tables! {
         traffic: Option<Spanned<TrafficFile>>,
         /// A remark for the story.
         note: Option<YamlText>,
-    }
-
-    /// A fault: exactly one kind, and the keys that belong to it.
-    struct FaultFile like "{ crash: worker-1, for: 30s }" {
-        /// These hosts lose power.
-        crash: Option<NameList>,
-        /// These hosts lose power and the contents of their disks.
-        lose_disk: Option<NameList>,
-        /// The engines of these hosts are killed.
-        kill: Option<NameList>,
-        /// The engines of these hosts shut down gracefully.
-        stop: Option<NameList>,
-        /// The engines of these hosts shut down gracefully, and start again after `for`. Default: `60s`.
-        reboot: Option<NameList>,
-        /// A repair: these hosts, or their engines, start again if they are down. For running hosts, use `reboot`.
-        restart: Option<NameList>,
-        /// Nothing runs on these hosts until they are thawed.
-        freeze: Option<NameList>,
-        /// These frozen hosts continue.
-        thaw: Option<NameList>,
-        /// A network partition between two sides, such as `[w1, all]`.
-        cut: Option<Spanned<Vec<NameList>>>,
-        /// Ends all faults of the links between two sides.
-        heal: Option<Spanned<Vec<NameList>>>,
-        /// Messages between two sides take longer; needs `by`.
-        slow: Option<Spanned<Vec<NameList>>>,
-        /// Packets between two sides are lost; needs `rate`.
-        loss: Option<Spanned<Vec<NameList>>>,
-        /// A firewall between two sides closes ports; needs `port`. `[all, all]` closes them between all hosts.
-        block: Option<Spanned<Vec<NameList>>>,
-        /// Gossip over UDP between two sides is lost; needs `rate`.
-        gossip_loss: Option<Spanned<Vec<NameList>>>,
-        /// Disk writes of these managers take longer; needs `by`.
-        slow_disk: Option<NameList>,
-        /// The disks of these hosts have no space left: pulls and new containers fail, and so does a manager's next write.
-        disk_full: Option<NameList>,
-        /// The disks of these hosts have space again.
-        free_disk: Option<NameList>,
-        /// With `disk_full`: a manager's log is `repairable` (the default), `irreparable`, or `spared`.
-        log: Option<YamlText>,
-        /// The container of this task, such as `web.2`, is killed.
-        kill_task: Option<YamlText>,
-        /// The container of this task is stopped, as by `docker stop`.
-        stop_task: Option<YamlText>,
-        /// The container of this task is restarted, as by `docker restart`.
-        restart_task: Option<YamlText>,
-        /// With `kill_task`: the signal, such as `TERM`. Default: `KILL`.
-        signal: Option<YamlText>,
-        /// This registry, such as `docker.io`, changes its state to `is`.
-        registry: Option<YamlText>,
-        /// Another image is pushed with this tag, such as `web:1.2`.
-        push: Option<YamlText>,
-        /// With `restart`: the new IP address of the host.
-        ip: Option<YamlText>,
-        /// With `registry`: `away` (the default), `closed`, `slow` or `well`.
-        is: Option<YamlText>,
-        /// The additional delay, such as `200ms`.
-        by: Option<YamlText>,
-        /// The share of packets that is lost, such as `10%`.
-        rate: Option<YamlText>,
-        /// With `block`: 2377, 7946, 4789, the swarm's own data path port or `esp`, or a list of them.
-        port: Option<NameList>,
-        /// `true`: only the direction from the first side to the second is affected.
-        one_way: Option<YamlText>,
-        /// With `kill`: `survive` keeps the containers running.
-        containers: Option<YamlText>,
-        /// Ends the fault after this time.
-        lasts as "for": Option<YamlText>,
     }
 
     /// Requests from outside, or from the tasks of a service.

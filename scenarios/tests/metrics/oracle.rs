@@ -98,7 +98,7 @@ fn check_data(found: &Measurement, recording: &sim_core::Recording, context: &st
     };
     let traced = recording
         .details()
-        .filter_map(|record| if let Fact::Data(fact) = &record.fact { Some(fact) } else { None });
+        .filter_map(|record| if let Fact::Data(fact) = &record.fact { Some(&**fact) } else { None });
     let noted = recording.volumes().notes().iter().filter(|note| note.certainty == DataCertainty::Likely);
     let facts = traced.chain(noted.map(|note| &note.fact)).filter(|fact| counts(&fact.event));
     let is_own = |task: &_| recording.census.task(*task).is_some_and(|task| task.service == Some(service));

@@ -306,7 +306,7 @@ pub enum Fact {
     /// A program or its health check looked for another service.
     Need(#[fact(key = "event")] NeedFact),
     /// Something has happened to the data of a task whose image describes it.
-    Data(DataFact),
+    Data(Box<DataFact>),
     /// Something has happened to a container that belongs to no service.
     Standalone(StandaloneFact),
 }
@@ -337,6 +337,9 @@ pub struct RequestsFailed {
     /// The address of this task; unspecified for a port published in host mode.
     pub address: Option<Ipv4Addr>,
 }
+
+// A long run keeps millions of facts. Box the content of a new kind if it is larger.
+const _: () = assert!(size_of::<Fact>() <= 80);
 
 impl Fact {
     /// What the fact is about.

@@ -133,6 +133,37 @@ pub enum Fault {
 }
 
 impl Fault {
+    /// A copy that is equal for all faults that differ only in their hosts, task or link.
+    #[must_use]
+    pub fn without_target(&self) -> Fault {
+        let mut fault = self.clone();
+        match &mut fault {
+            Fault::Crash { hosts }
+            | Fault::LoseDisk { hosts }
+            | Fault::Kill { hosts, .. }
+            | Fault::Stop { hosts }
+            | Fault::Restart { hosts }
+            | Fault::Freeze { hosts }
+            | Fault::Thaw { hosts }
+            | Fault::DiskFull { hosts, .. }
+            | Fault::FreeDisk { hosts }
+            | Fault::SlowDisk { hosts, .. } => hosts.clear(),
+            Fault::Cut { from, to, .. }
+            | Fault::Heal { from, to, .. }
+            | Fault::Slow { from, to, .. }
+            | Fault::Loss { from, to, .. }
+            | Fault::Block { from, to, .. }
+            | Fault::GossipLoss { from, to, .. } => [*from, *to] = [Place::Host(HostId(0)); 2],
+            Fault::KillTask { task } | Fault::ByHand { task, .. } => task.clear(),
+            Fault::Readdress { .. }
+            | Fault::Push { .. }
+            | Fault::Registry { .. }
+            | Fault::BlockPackets(_)
+            | Fault::UnblockPackets(_) => {}
+        }
+        fault
+    }
+
     /// For a fault of one link, both ends of its link, and whether it affects only this direction.
     #[must_use]
     pub fn link(&self) -> Option<(Place, Place, bool)> {

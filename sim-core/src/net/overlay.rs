@@ -258,6 +258,7 @@ impl Overlays {
 
     /// Applies a fault. Returns true if it changes anything; if not, it does not count as the cause of the link's
     /// state.
+    #[expect(clippy::wildcard_enum_match_arm, reason = "only faults of links get here")]
     pub(super) fn apply(&mut self, fault: &Fault, fact: FactId) -> bool {
         let (from, to, one_way, fault) = match fault {
             Fault::Cut { from, to, one_way } => (from, to, one_way, ActiveFault::Cut),
@@ -270,23 +271,7 @@ impl Overlays {
             Fault::Heal { from, to, one_way } => {
                 return self.heal((*from, *to), *one_way, fact, |_| true);
             }
-            Fault::Crash { .. }
-            | Fault::LoseDisk { .. }
-            | Fault::Kill { .. }
-            | Fault::Stop { .. }
-            | Fault::Restart { .. }
-            | Fault::Freeze { .. }
-            | Fault::Thaw { .. }
-            | Fault::KillTask { .. }
-            | Fault::ByHand { .. }
-            | Fault::Registry { .. }
-            | Fault::Push { .. }
-            | Fault::Readdress { .. }
-            | Fault::DiskFull { .. }
-            | Fault::FreeDisk { .. }
-            | Fault::BlockPackets(_)
-            | Fault::UnblockPackets(_)
-            | Fault::SlowDisk { .. } => unreachable!("{fault:?} is not a fault of a link"),
+            _ => unreachable!("{fault:?} is not a fault of a link"),
         };
         let mut is_change = false;
         for way in directions((*from, *to), *one_way) {

@@ -30,7 +30,7 @@ const TASKS_MAX: usize = 20_000;
 pub struct Capture {
     /// The managers.
     pub raft: RaftCapture,
-    /// All messages between agents and managers. `None` unless `internal::capture_messages` has asked for them.
+    /// All messages between agents and managers. `None` unless an observer has asked for them.
     pub rpc: Option<RpcCapture>,
     /// The state of each host.
     pub hosts: Timeline<HostId, HostState>,

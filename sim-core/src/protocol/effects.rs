@@ -169,7 +169,7 @@ impl Effects {
         for note in
             self.volumes.notes()[known..].iter().filter(|note| note.certainty == DataCertainty::Declared)
         {
-            self.history.record(self.now, self.cause, None, Fact::Data(note.fact.clone()));
+            self.history.record(self.now, self.cause, None, Fact::Data(Box::new(note.fact.clone())));
         }
         self.log_volumes();
         result

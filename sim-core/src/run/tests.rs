@@ -111,11 +111,3 @@ proptest! {
         prop_assert_eq!(run(true), run(false));
     }
 }
-const _: [u8; 0] = [0; size_of::<crate::model::Fact>()]; //PROBE
-const _: [u8; 0] = [0; size_of::<crate::model::RequestsFailed>()]; //PROBE
-const _: [u8; 0] = [0; size_of::<crate::model::DataFact>()]; //PROBE
-const _: [u8; 0] = [0; size_of::<crate::model::ProxyFact>()]; //PROBE
-const _: [u8; 0] = [0; size_of::<crate::model::OomKill>()]; //PROBE
-const _: [u8; 0] = [0; size_of::<crate::model::NeedFact>()]; //PROBE
-const _: [u8; 0] = [0; size_of::<crate::model::InfrastructureEvent>()]; //PROBE
-const _: [u8; 0] = [0; size_of::<crate::model::standalone::StandaloneFact>()]; //PROBE

@@ -15,7 +15,6 @@ pub(crate) struct AlsoArgument {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum System {
     /// Kubernetes 1.34 with its default settings
-    #[value(alias = "k8s")]
     Kubernetes,
 }
 

@@ -40,7 +40,7 @@ pub(crate) struct SweepArguments {
     #[arg(long, value_name = "TIME", value_parser = time, conflicts_with_all = ["storms", "shard", "merge"])]
     pub(crate) until: Option<SimTime>,
     /// Values for a parameter, a setting or a flag of the cluster: NAME=1,2,4 or NAME=10s..60s/5s; may be repeated
-    #[arg(long, alias = "set", value_name = "NAME=VALUES", value_parser = Varied::parse)]
+    #[arg(long, value_name = "NAME=VALUES", value_parser = Varied::parse)]
     pub(crate) vary: Vec<Varied>,
     /// Folder for the results; an interrupted sweep resumes there [default: sweep-NAME]
     #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR")]

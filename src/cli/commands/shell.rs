@@ -126,7 +126,7 @@ impl<'a> Session<'a> {
         let text =
             scenarios::text_of(&files::read_input(STANDARD, &limits::SCENARIO_FILE)?, "standard input")?;
         let commands = catch_bug(BUG_INPUTS, || self.lab.extract(&text, &self.client, self.locale))?;
-        let script = lab::internal::script_of(&commands);
+        let script = lab::extraction::script_of(&commands);
         output::print_replay(&output::escape_controls(&script)).map(|()| ExitStatus::Passed)
     }
 

@@ -198,14 +198,17 @@ pub enum Change {
     /// A setting for each of several services, by their names.
     SettingOfEach(Vec<(String, Setting)>),
     /// A constraint is replaced or removed.
+    #[expect(missing_docs, reason = "`old` and `new` explain themselves")]
     Constraint { old: String, new: Option<String> },
     /// The service is deployed with the credentials of the client.
     RegistryAuth,
     /// The heartbeat period of the swarm.
     Heartbeat(SimDuration),
     /// A network is created with another subnet.
+    #[expect(missing_docs, reason = "`network` and `subnet` explain themselves")]
     Subnet { network: String, subnet: Subnet },
     /// A further command, without `docker`.
+    #[expect(missing_docs, reason = "`line` and `at` explain themselves")]
     Command { line: String, at: SimTime },
 }
 

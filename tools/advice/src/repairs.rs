@@ -396,6 +396,7 @@ impl HostProblem {
 
     /// The state in which a fault leaves its hosts. None if they only have to be started again.
     #[must_use]
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other faults leave no such state")]
     pub fn of_fault(fault: &Fault) -> Option<Self> {
         match fault {
             Fault::Block { port, .. } => {
@@ -405,22 +406,7 @@ impl HostProblem {
             Fault::Readdress { .. } => Some(Self::NewAddress),
             Fault::DiskFull { .. } => Some(Self::FullDisk),
             Fault::SlowDisk { .. } => Some(Self::SlowDisk),
-            Fault::Crash { .. }
-            | Fault::LoseDisk { .. }
-            | Fault::Kill { .. }
-            | Fault::Stop { .. }
-            | Fault::Restart { .. }
-            | Fault::Freeze { .. }
-            | Fault::Thaw { .. }
-            | Fault::FreeDisk { .. }
-            | Fault::Heal { .. }
-            | Fault::GossipLoss { .. }
-            | Fault::BlockPackets(_)
-            | Fault::UnblockPackets(_)
-            | Fault::KillTask { .. }
-            | Fault::ByHand { .. }
-            | Fault::Push { .. }
-            | Fault::Registry { .. } => None,
+            _ => None,
         }
     }
 }

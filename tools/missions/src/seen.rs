@@ -41,7 +41,7 @@ pub(super) fn of_expectation(
     let host = |host| host_name(scenario, host);
     let (subject, name, properties): (_, _, Vec<_>) = match &expectation.subject {
         ExpectationSubject::Service { name, conditions } => {
-            ("service", name.clone(), conditions.iter().map(service_key).collect())
+            ("service", name.clone(), conditions.iter().map(ServiceCondition::key).collect())
         }
         ExpectationSubject::Node { host: id, conditions, .. } => {
             ("node", host(*id), conditions.iter().map(node_key).collect())
@@ -100,20 +100,6 @@ fn of_requests(
         .or_else(|| seconds().next());
     let at = first.map_or(to, |(second, _)| second + SimDuration::from_millis(500));
     (at, say!(locale, key, name, count, sent = counts.sent))
-}
-
-fn service_key(condition: &ServiceCondition) -> &'static str {
-    match condition {
-        ServiceCondition::Running(_) => "running",
-        ServiceCondition::Completed(_) => "completed",
-        ServiceCondition::Replicas { .. } => "replicas",
-        ServiceCondition::Pending(_) => "pending",
-        ServiceCondition::Tasks(_) => "tasks",
-        ServiceCondition::Update(_) => "update",
-        ServiceCondition::Alive(_) => "alive",
-        ServiceCondition::Data(_) => "data",
-        ServiceCondition::Objective(objective) => objective.key(),
-    }
 }
 
 fn node_key(condition: &NodeCondition) -> &'static str {

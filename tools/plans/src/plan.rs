@@ -14,7 +14,7 @@ use std::sync::Arc;
 use scenarios::budget::{Meter, Share};
 use scenarios::health_checks;
 use scenarios::known_images::{self, ImagesFile};
-use sim_core::kernel::{SimDuration, SimTime, SortedSet};
+use sim_core::kernel::{SimDuration, SortedSet};
 use sim_core::model::HostId;
 use sim_core::model::setup::by_image::{has_image_key, image_key};
 use sim_core::model::setup::{OnStop, Ties, image_name};
@@ -25,13 +25,13 @@ pub(crate) use self::report::{is_calm, merged};
 use crate::doctor::Diagnosis;
 use crate::findings::accept::{Acceptance, Accepted};
 use crate::findings::kinds::refused;
-use crate::findings::{self, Evidence, Finding, Level, baseline, reach, unchanged, weight};
+use crate::findings::{self, Evidence, Finding, baseline, reach, unchanged, weight};
 use from_stack::assumption::Assumption;
 use from_stack::error::PlanError;
 use from_stack::inputs::assumed::NodeSize;
 use from_stack::inputs::{Basis, Inputs, Prepared, Question, Target};
 use from_stack::trial::exits::fails_unseen;
-use from_stack::trial::{Action, NodeMemory, Outcome, Runs, ServicePlan, Trial, WhatIf, full_name, what_if};
+use from_stack::trial::{Action, Outcome, Runs, ServicePlan, Trial, full_name, what_if};
 use from_stack::words::{distinct, key, list, plain, span};
 
 /// The largest number of runs.

@@ -55,7 +55,7 @@ pub struct Cell {
 }
 
 /// The statistics of a sweep.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug)]
 pub struct Summary {
     label: String,
     is_stack: bool,

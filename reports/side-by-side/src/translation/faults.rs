@@ -17,6 +17,11 @@ fn place(place: model::Place) -> Place {
 }
 
 impl Translator<'_> {
+    #[allow(
+        unreachable_patterns,
+        clippy::wildcard_enum_match_arm,
+        reason = "a new fault is not compared until it has a translation"
+    )]
     pub(super) fn fault(&mut self, fault: &Fault) {
         self.reason = self.recording.census.names().fault(fault).into();
         match fault {
@@ -77,6 +82,7 @@ impl Translator<'_> {
             Fault::Push { .. } => self.withhold_all("tags that are pushed again"),
             Fault::Registry { .. } => self.withhold_all("faults of registries"),
             Fault::SlowDisk { .. } => self.withhold_all("slow disks"),
+            _ => self.withhold_all("this kind of fault"),
         }
     }
 

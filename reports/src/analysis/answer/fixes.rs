@@ -90,7 +90,7 @@ impl<'a> Fix<'a> {
 
 /// The change of a remedy that has a single one, of a service.
 fn service_fix(remedy: &Remedy) -> Option<&ServiceFix> {
-    let [FixStep { action: FixAction::Service { fix, .. }, .. }] = remedy.steps else { return None };
+    let [FixStep { action: FixAction::Service { fix, .. }, .. }] = &remedy.steps[..] else { return None };
     Some(fix)
 }
 
@@ -124,7 +124,7 @@ fn is_same(first: &Remedy, second: &Remedy) -> bool {
         RepairVerdict::Tested { .. } => None,
     };
     match (manual(first), manual(second)) {
-        (None, None) => first.steps() == second.steps(),
+        (None, None) => first.steps == second.steps,
         (one, other) => one == other,
     }
 }

@@ -29,7 +29,7 @@ pub(super) fn parts(words: &AnswerWords<'_>, form: &ShortForm, room: Room) -> Ve
         parts.extend((count > 0).then(|| Block::faint_line(say!(locale, "site-more", count))));
         parts.extend((!others.is_empty()).then_some(Block::Gap));
         let mut further = further_findings(words, room.findings.div_ceil(2));
-        further.iter_mut().for_each(|entry| entry.text.why.truncate(room.reasons));
+        further.iter_mut().for_each(|entry| entry.finding.why.truncate(room.reasons));
         parts.extend(spaced(vec![Block::Incidents(further)]));
     } else {
         parts.extend(spaced(findings(words, room, Emphasis::Share)));

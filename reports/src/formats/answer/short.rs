@@ -305,8 +305,8 @@ pub fn failure_causes(answer: &RunAnswer<'_>, claim: &Claim, told: &mut Vec<usiz
         if !told.contains(&index) {
             told.push(index);
             let mut entry = finding_entry(&words, finding, Emphasis::Share);
-            entry.text.why.truncate(ROOMS[0].reasons);
-            entry.text.fixes.clear();
+            entry.finding.why.truncate(ROOMS[0].reasons);
+            entry.finding.fixes.clear();
             parts.push(Block::Incidents(vec![entry]));
         }
     }

@@ -5,7 +5,7 @@
 use super::Block;
 
 /// What a section is about. A page has the topics in this order.
-#[derive(Clone, Copy, Debug, BlockialEq, Eq, BlockialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Topic {
     /// Whether the expectations hold.
     Verdict,

@@ -3,7 +3,6 @@ use super::AnswerWords;
 use crate::analysis::answer::{Finding, Fix};
 use crate::analysis::blame::Measure;
 use crate::analysis::losses::{Remedy, TestedAdvice, WithheldAdvice};
-use crate::analysis::places::Place;
 use crate::analysis::profile::Statement;
 use crate::analysis::repairs::{RepairEffect, RepairVerdict};
 use crate::say;
@@ -70,11 +69,11 @@ impl AnswerWords<'_> {
     fn tried(&self, remedy: &Remedy, result: &str, finding: &Finding) -> display::Fix {
         let key =
             if finding.is_only_prevented_by(remedy) { "answer-tried-from-start" } else { "answer-tried" };
-        let fix = fix_sentence(remedy.steps, self.locale);
+        let fix = fix_sentence(&remedy.steps, self.locale);
         display::Fix {
             sentence: on_one_line(&say!(self.locale, key, fix, result)),
             is_tried: true,
-            edits: edit_lines(remedy.steps, self.locale),
+            edits: edit_lines(&remedy.steps, self.locale),
         }
     }
 
@@ -84,7 +83,7 @@ impl AnswerWords<'_> {
             let (services, _) = self.list(alike.iter().map(|remedy| remedy.service.clone()));
             text.sentence =
                 on_one_line(&say!(self.locale, "answer-fix-alike", sentence = text.sentence, services));
-            text.edits.extend(alike.iter().flat_map(|remedy| edit_lines(remedy.steps, self.locale)));
+            text.edits.extend(alike.iter().flat_map(|remedy| edit_lines(&remedy.steps, self.locale)));
         }
         text
     }

@@ -11,10 +11,8 @@ use crate::analysis::pitfalls::Pitfall;
 use crate::analysis::repairs::ManualRepair;
 use crate::say;
 use crate::wording::display;
-use crate::wording::locale::Locale;
 use crate::wording::obstacles::ruled_out;
 use crate::wording::remarks::{Remark, warnings_beside_obstacles};
-use crate::wording::text::Text;
 
 /// A warning that claims no cause.
 pub(crate) struct Warning {

@@ -3,7 +3,7 @@ use sim_core::Recording;
 use sim_core::kernel::SortedSet;
 use sim_core::model::{ContainerAction, Fault, HostId, Packets, Place, RegistryState};
 
-use crate::analysis::fault_groups::{FaultGroup, Healed, without_target};
+use crate::analysis::fault_groups::{FaultGroup, Healed};
 use crate::say;
 use crate::wording::fault_groups::{Links, targets};
 use crate::wording::locale::Locale;
@@ -100,9 +100,9 @@ fn affects_all_links(fault: &Fault, group: &FaultGroup, recording: &Recording) -
     let all = recording.census.faults().all();
     let from_then_on = &all[all.partition_point(|other| other.time < group.time)..];
     let simultaneous = from_then_on.iter().take_while(|other| other.time == group.time);
-    let kind = without_target(fault);
+    let kind = fault.without_target();
     let mut directions = SortedSet::<(HostId, HostId)>::new();
-    for other in simultaneous.filter(|other| without_target(&other.kind) == kind) {
+    for other in simultaneous.filter(|other| other.kind.without_target() == kind) {
         for link in other.kind.links() {
             if let (Place::Host(from), Place::Host(to), one_way) = link {
                 directions.insert((from, to));

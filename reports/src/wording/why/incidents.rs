@@ -51,7 +51,7 @@ impl Answer<'_> {
             text.line(Tone::Faint, format!("  {}", say!(locale, "answer-more-findings", count)));
         }
         for warning in warnings {
-            warning.write("  ", locale, text);
+            warning.finding.write("  ", locale, text);
         }
     }
 

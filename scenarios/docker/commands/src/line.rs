@@ -190,7 +190,7 @@ fn parse(line: &str, surroundings: &Surroundings<'_>) -> Result<DockerCommand, C
         Docker::Images(args) => return Ok(ImageArgs::Ls(args).into_command()?.into()),
         Docker::Rmi(args) => return Ok(ImageArgs::Rm(args).into_command()?.into()),
     }?;
-    checked(command.into())
+    checked(command)
 }
 
 fn checked(parsed: DockerCommand) -> Result<DockerCommand, CommandError> {

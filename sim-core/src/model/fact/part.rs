@@ -131,6 +131,20 @@ impl<T: FactPart> FactPart for Option<T> {
     }
 }
 
+impl<T: FactPart> FactPart for Box<T> {
+    fn subject(&self) -> Subject {
+        T::subject(self)
+    }
+
+    fn visit<'a>(&'a self, key: &'static str, visitor: &mut FactVisitor<'_, 'a>) {
+        T::visit(self, key, visitor);
+    }
+
+    fn visit_fields<'a>(&'a self, visitor: &mut FactVisitor<'_, 'a>) {
+        T::visit_fields(self, visitor);
+    }
+}
+
 impl FactPart for Failure {
     fn visit<'a>(&'a self, key: &'static str, visitor: &mut FactVisitor<'_, 'a>) {
         visitor("cause_class", FactValue::Text(self.cause().name()));

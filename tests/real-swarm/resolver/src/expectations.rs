@@ -64,6 +64,7 @@ fn subject_json(subject: &ExpectationSubject, setup: &Setup) -> (Value, Vec<Valu
     }
 }
 
+#[allow(clippy::wildcard_enum_match_arm, reason = "objectives and new conditions are not checked")]
 fn of_service(condition: &ServiceCondition) -> Option<Value> {
     Some(match condition {
         ServiceCondition::Running(bounds) => within("running", *bounds),
@@ -75,7 +76,7 @@ fn of_service(condition: &ServiceCondition) -> Option<Value> {
         ServiceCondition::Alive(bounds) => within("alive", *bounds),
         ServiceCondition::Data(DataCondition::Lost) => json!({ "key": "data", "one_of": ["empty", "older"] }),
         ServiceCondition::Data(data) => is("data", data.word()),
-        ServiceCondition::Objective(_) => return None,
+        _ => return None,
     })
 }
 

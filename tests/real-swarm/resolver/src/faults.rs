@@ -61,6 +61,11 @@ fn numbered(setup: &Setup, of_leader: &[Outage]) -> Vec<Numbered> {
 }
 
 /// The fault, or the reason for which the rig cannot play it.
+#[allow(
+    unreachable_patterns,
+    clippy::wildcard_enum_match_arm,
+    reason = "a new fault is refused until the player knows it"
+)]
 fn fault_json(setup: &Setup, fault: &Fault) -> Result<Value, &'static str> {
     let of_hosts = |kind: &str| {
         let hosts: Vec<_> = fault.hosts().iter().map(|host| host_name(setup, *host)).collect();
@@ -116,6 +121,7 @@ fn fault_json(setup: &Setup, fault: &Fault) -> Result<Value, &'static str> {
         Fault::Readdress { .. } => return Err("a host of the rig keeps its address"),
         Fault::SlowDisk { .. } => return Err("the rig cannot slow down a disk"),
         Fault::Slow { .. } => return Err("the rig cannot delay packets"),
+        _ => return Err("the player does not know this fault"),
     })
 }
 

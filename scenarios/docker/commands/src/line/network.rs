@@ -140,7 +140,7 @@ impl NetworkArgs {
                 NetworkCommand::Inspect { networks, format }
             }
         };
-        Ok(DockerCommand::Network(command).into())
+        Ok(DockerCommand::Network(command))
     }
 }
 

@@ -33,19 +33,19 @@ impl Plan {
     /// the new findings as they are printed.
     pub(super) fn heading(&self, news: &[Finding], detail: Detail) -> Block {
         if !detail.is_comment() {
-            return Block::Heading(format!("{}.", self.changes()));
+            return Block::Heading(format!("{}.", self.changes_in_words()));
         }
         let verdict = match news.iter().find(|finding| finding.level == Level::Problem) {
             Some(problem) => Some(findings::sentence(self, problem).trim_end_matches('.').to_owned()),
             None => self.all_clear().filter(|_| self.changes() && !self.is_new).map(str::to_owned),
         };
-        let title =
-            verdict.map_or_else(|| self.changes(), |verdict| format!("{}: {verdict}", plain(&self.stack)));
+        let title = verdict
+            .map_or_else(|| self.changes_in_words(), |verdict| format!("{}: {verdict}", plain(&self.stack)));
         Block::Heading(shortened(&title))
     }
 
     /// `shop: 1 service changes, 2 stay as they are`
-    fn changes(&self) -> String {
+    fn changes_in_words(&self) -> String {
         let stack = plain(&self.stack);
         if self.is_refused() && (!self.changes() || !self.intended.is_empty()) {
             let is_chance = |finding: &Finding| {
@@ -92,12 +92,12 @@ impl Plan {
     fn counted_changes(&self) -> String {
         let ends_with =
             |service: &ServicePlan, ending: Ending| self.endings.get(&service.name) == Some(&ending);
-        let rerun_count = plan
+        let rerun_count = self
             .services
             .iter()
             .filter(|service| service.fields.is_empty() && ends_with(service, Ending::RunsAgain))
             .count() as u64;
-        let rolled_back_count = plan
+        let rolled_back_count = self
             .services
             .iter()
             .filter(|service| {
