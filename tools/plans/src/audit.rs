@@ -100,6 +100,7 @@ pub struct AuditOptions {
     pub images: Option<ImagesFile>,
     /// The risks that are accepted, besides those that stack files accept. Default: none.
     pub accept: Vec<Acceptance>,
+    /// What the engine that made the dump knows by itself.
     pub engine: LocalEngine,
     /// If set, these flags and the files replace the numbers of nodes.
     pub cluster: Option<from_stack::inputs::stated::ClusterFlags>,

@@ -50,7 +50,7 @@ pub struct Prepared {
     pub known_images: Vec<String>,
     pub own_data: OwnData,
     /// The known images that neither users nor other programs connect to.
-    pub(crate) uncalled_images: Vec<String>,
+    pub uncalled_images: Vec<String>,
     /// Further constraints for the first placement of the old tasks, by service.
     pub pins: SortedMap<String, Vec<String>>,
     /// What is taken for granted. Each part of a plan adds its own.
@@ -77,7 +77,7 @@ pub struct Prepared {
     /// The sites of the new files.
     pub sites: Arc<SiteModel>,
     /// The calls to the changed services that a site needs, and that would otherwise get no requests.
-    pub(crate) needed_calls: Vec<Call>,
+    pub needed_calls: Vec<Call>,
     pub stated: StatedCluster,
     pub basis: Basis,
 }

@@ -141,7 +141,7 @@ fn assumed_cluster(
     options: &AuditOptions,
 ) -> Result<(Arc<Setup>, Assumptions, LocalParts), PlanError> {
     let mut setup = stated.setup()?;
-    setup.statements.add(&statements);
+    setup.statements.add(statements);
     checks::evaluate_in(&mut setup);
     let Some(all) = merged(read) else {
         return Err(PlanError::refused(

@@ -18,7 +18,7 @@ pub(crate) const AT_RANDOM: &str = "With ties broken at random, as in a real swa
 const MEAN_TOLERANCE: f64 = 0.1;
 
 /// The runs of a sweep that break ties at random.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug)]
 pub(crate) struct RandomTies {
     pub(crate) summary: Summary,
     pub(crate) effect: TieEffect,

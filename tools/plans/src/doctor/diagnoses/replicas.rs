@@ -110,7 +110,7 @@ fn is_in_trouble<'a>(case: &Case<'a>, (service, replica): Member<'_, 'a>) -> boo
                         && task.state != TaskState::Shutdown
                         && task.class() != Some(ErrorClass::Evicted)
                         && case.allows(service.name(), node) != Some(false)
-                        && case.node(node).is_none_or(|dumped| is_active(dumped))
+                        && case.node(node).is_none_or(is_active)
                 }
                 false => wanted(service).map_or(task.state != TaskState::Shutdown, |count| {
                     count
