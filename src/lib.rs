@@ -142,7 +142,9 @@
 #[cfg(feature = "proptest")]
 pub mod cases;
 pub mod controller;
+pub mod engine;
 mod file;
+pub mod model;
 
 pub use reports::{Text, Tone};
 pub use scenarios::cluster::{
@@ -154,7 +156,7 @@ pub use scenarios::{ManagerCondition, Scenario, ScenarioErrors, ScenarioOptions}
 pub use sim_core::kernel::{SimDuration, SimTime};
 pub use sim_core::model::{Availability, NodeRole, NodeState, TaskState, UpdateState};
 #[doc(inline)]
-pub use sim_core::{model, policy};
+pub use sim_core::policy;
 
 /// Runs a scenario under Kubernetes, side by side with its run under Swarm: see [`compare`](kubernetes::compare).
 pub mod kubernetes {
@@ -255,29 +257,6 @@ pub mod scenario {
     pub use stacks::FileError;
 
     pub use crate::file::{ReadError, read};
-}
-
-/// What is behind a [`Cluster`]: the event loop, the managers' store, and what a run records.
-pub mod engine {
-    pub use sim_core::bench::{Filters, ManagerStatus, NodeListing, ServiceListing};
-    pub use sim_core::kernel::sorted::SetIter;
-    pub use sim_core::kernel::trace::{LogPlace, Record};
-    pub use sim_core::kernel::{Ppm, SortedSet, Stream};
-    pub use sim_core::metrics::{
-        AllocatedNetwork, Label, METRICS, Measurement, MetricKind, Names, NodeEntry, ObjectIndex, Origins,
-        ReachabilityChange, Repetitions, ServiceEntry, TaskCounts, TaskEntry, keys,
-    };
-    pub use sim_core::model::journal::{Journal, NodeStanding, PlacementDecision, Verdict, Wait, WaitKind};
-    pub use sim_core::progress::{ProgressEnd, ServiceProgress};
-    pub use sim_core::record::{Existence, SpecHistory};
-    pub use sim_core::run::HostState;
-    pub use sim_core::traffic::{Counts, Tally};
-    pub use sim_core::{
-        AddressUse, DataNote, EngineEvent, EngineQuery, EngineRefusal, EngineView, Keep, Membership,
-        NamedAddress, NetworkSummary, NoObserver, Observer, RaftMember, Recording, ReplicaData,
-        RestartRefusal, Simulation, SlotWaits, StartWaits, Store, TaskContainer, UpdatePhase, UpdateWaits,
-        View, Violation, Volumes,
-    };
 }
 
 /// Control loops on a store, without Raft, network or agents: much faster than whole clusters.

@@ -288,6 +288,7 @@ impl Cluster {
     }
 
     /// Starts a source of requests and returns its id for [`Cluster::requests`].
+    #[doc(hidden)]
     pub fn traffic(&mut self, traffic: Traffic) -> TrafficId {
         let id = self.simulation.add_traffic(traffic);
         self.stimulate(Stimulus::Traffic(id));

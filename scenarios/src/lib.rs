@@ -1,4 +1,4 @@
-//! Scenario files, the cluster as a value, and the lab shell. Programs use them through the crate `scenarios`.
+//! Scenario files, the cluster as a value, and the lab shell. Programs use them through the crate `swarm-sim`.
 //!
 //! | step | module | result |
 //! |---|---|---|

@@ -112,6 +112,7 @@ impl Cluster {
     /// The cluster of a set-up, with its whole timeline still to come. Certificates are renewed only up to its `until`, so
     /// a cluster that is to run for months needs `SimTime::FAR_FUTURE` there. Scripts that were played with
     /// another seed are played again first.
+    #[doc(hidden)]
     #[must_use]
     pub fn new(setup: Arc<Setup>, seed: u64, keep: Keep) -> Self {
         Cluster::around(Simulation::new(played_with(setup, seed), seed), keep)

@@ -106,7 +106,6 @@ impl<'a> TieCheck<'a> {
     }
 
     /// True if these draws differ in the most important way in which any can, so that [`TieEffects::line`] needs no others.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_shown_by(&self, draws: &[Draw]) -> bool {
         draws.iter().flat_map(|draw| draw.differences.keys()).any(|aspect| self.first.has_none_above(aspect))

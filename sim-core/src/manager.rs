@@ -1,6 +1,6 @@
 //! The manager process: Raft, the store, the control API, and the control loops that run while it leads.
 //!
-//! [`ManagerDisk`] is what survives while the process is down. The process follows the Ready contract of spec
+//! `ManagerDisk` is what survives while the process is down. The process follows the Ready contract of spec
 //! control-plane 2.12: what Raft hands out is first written to the disk, which takes time, then sent, then
 //! applied. Until that is done, Raft still steps whatever arrives, but hands out nothing new.
 pub(crate) mod allocator;

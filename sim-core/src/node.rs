@@ -1,7 +1,7 @@
 //! The node of a host: its agent, its manager, and its life from the first contact with a swarm to the last.
 //!
 //! This is SwarmKit's `Node` together with the part of Docker Engine that owns it. The node keeps its certificate, and
-//! runs a manager as long as the certificate says so. [`Phase`] says how far it has come, and [`Activity`] what the
+//! runs a manager as long as the certificate says so. `Phase` says how far it has come, and `Activity` what the
 //! engine does with it for a client.
 mod activity;
 mod addresses;

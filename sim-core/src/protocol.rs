@@ -1,4 +1,4 @@
-//! Everything that passes between components: events, timers, messages, and the [`Effects`] of a step.
+//! Everything that passes between components: events, timers, messages, and the `Effects` of a step.
 mod addresses;
 mod api;
 pub mod capture;

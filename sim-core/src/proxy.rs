@@ -1,7 +1,7 @@
 //! Reverse proxies: where their routes come from, and how they use them (spec proxies).
 //!
-//! Each kind of proxy is a [`Proxy`] in a file of its own, which turns what a poll sees into [`Routing`]. A
-//! [`RunningProxy`] keeps the routes of one task until its next poll. `traffic` forwards the requests.
+//! Each kind of proxy is a `Proxy` in a file of its own, which turns what a poll sees into `Routing`. A
+//! `RunningProxy` keeps the routes of one task until its next poll. `traffic` forwards the requests.
 mod by_name;
 mod caddy;
 mod catalog;

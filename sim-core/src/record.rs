@@ -74,12 +74,15 @@ pub struct Recording {
     /// The kept facts in order. The lines of commands are masked.
     pub facts: Vec<FactRecord>,
     /// The specs of all services over time, if facts were kept.
+    #[doc(hidden)]
     pub specs: SpecHistory,
     /// The progress that waiting clients showed, by command and then in order, if facts were kept.
+    #[doc(hidden)]
     pub progress: Vec<ServiceProgress>,
     /// All objects, after the last fact.
     pub census: ObjectIndex,
     /// The fault that each fact leads back to.
+    #[doc(hidden)]
     pub origins: Origins,
     /// The values of all metrics.
     pub measurements: Vec<Measurement>,
@@ -88,6 +91,7 @@ pub struct Recording {
     /// When the run ended.
     pub ended: SimTime,
     /// The set-up of the run, with all that was added to it.
+    #[doc(hidden)]
     pub setup: Arc<Setup>,
     /// The numbers of the facts that are details. They are few, and reports look for them often.
     pub details: Vec<FactId>,
@@ -235,6 +239,7 @@ impl Recording {
     }
 
     /// The networks that have got their subnets, including those that were removed. Empty if no facts were kept.
+    #[doc(hidden)]
     #[must_use]
     pub fn allocated_networks(&self) -> &[crate::metrics::AllocatedNetwork] {
         &self.census.allocated_networks
@@ -260,6 +265,7 @@ impl Recording {
     }
 
     /// When managers turned `Unreachable` and `Reachable` again, in order. Empty if no facts were kept.
+    #[doc(hidden)]
     #[must_use]
     pub fn reachability_changes(&self) -> &[ReachabilityChange] {
         &self.census.reachability

@@ -34,7 +34,6 @@ pub trait Observer {
     fn silent_instant_over(&mut self, _time: SimTime, _view: View<'_>) {}
 
     /// Called before the clock moves to `time`, if that ends a step of the time series.
-    #[doc(hidden)]
     fn step_over(&mut self, _time: SimTime, _view: View<'_>) {}
 
     /// True if it has to see every instant at which anything happens, even to a single request, which makes the run
@@ -75,6 +74,7 @@ pub struct Simulation {
 
 impl Simulation {
     /// The cluster at time zero, with the timeline of the set-up in the queue.
+    #[doc(hidden)]
     #[must_use]
     pub fn new(setup: Arc<Setup>, seed: u64) -> Self {
         Self::with_policy(setup, seed, None)
@@ -82,6 +82,7 @@ impl Simulation {
 
     /// The cluster at time zero, with a placement policy that the scheduler of every leader uses instead of the
     /// set-up's strategy.
+    #[doc(hidden)]
     #[must_use]
     pub fn with_policy(setup: Arc<Setup>, seed: u64, policy: Option<SharedPolicy>) -> Self {
         let mut effects = Effects::new();
@@ -194,6 +195,7 @@ impl Simulation {
     ///
     /// # Errors
     /// What the engine says instead.
+    #[doc(hidden)]
     pub fn engine_answer(
         &self,
         host: HostId,
@@ -207,6 +209,7 @@ impl Simulation {
     ///
     /// # Errors
     /// Status 503 if the engine is down or does not respond.
+    #[doc(hidden)]
     pub fn engine(&self, host: HostId) -> Result<EngineView<'_>, EngineRefusal> {
         EngineView::new(&self.cluster, host, &self.effects)
     }
@@ -258,6 +261,7 @@ impl Simulation {
     }
 
     /// Handles all events up to and including `end`, and advances the clock to it.
+    #[doc(hidden)]
     pub fn run_until(&mut self, end: SimTime, observer: &mut impl Observer) {
         self.run_towards(end, end, observer);
     }
@@ -265,6 +269,7 @@ impl Simulation {
     /// Handles all events up to and including `pause`, and advances the clock to it. The caller must not change anything
     /// before `end`. Some heartbeats after the pause may have been handled already, so a state hash taken at the pause
     /// can differ from that of [`Simulation::run_until`].
+    #[doc(hidden)]
     pub fn run_towards(&mut self, end: SimTime, pause: SimTime, observer: &mut impl Observer) {
         let after = |time: SimTime| time + SimDuration::from_nanos(1);
         self.cluster.open_from = after(end);
@@ -273,6 +278,7 @@ impl Simulation {
 
     /// Handles all events before `end`, and advances the clock to it. What is added then comes first at that instant, as
     /// the entries of a timeline do.
+    #[doc(hidden)]
     pub fn run_before(&mut self, end: SimTime, observer: &mut impl Observer) {
         self.cluster.open_from = end;
         self.run(end, end, observer);
@@ -295,6 +301,7 @@ impl Simulation {
 
     /// Handles the next instant at which anything happens, and moves the clock just behind it. If nothing happens before
     /// `end`, the clock moves there.
+    #[doc(hidden)]
     pub fn next_instant(&mut self, end: SimTime, observer: &mut impl Observer) {
         let after = self.after_next_instant(end);
         self.run_before(after, observer);
@@ -318,6 +325,7 @@ impl Simulation {
     }
 
     /// Applies a stimulus now. Returns its index in the timeline.
+    #[doc(hidden)]
     pub fn stimulate(&mut self, stimulus: Stimulus, observer: &mut impl Observer) -> usize {
         let place = self.cluster.add_entry(TimelineEntry { at: self.now(), stimulus }) as usize;
         self.events += 1;
@@ -331,6 +339,7 @@ impl Simulation {
     ///
     /// # Panics
     /// If its time is in the past.
+    #[doc(hidden)]
     pub fn schedule(&mut self, entry: TimelineEntry) -> usize {
         let at = entry.at;
         let place = self.cluster.add_entry(entry);
@@ -345,6 +354,7 @@ impl Simulation {
     }
 
     /// Adds a source of requests, which begins with its entry in the timeline.
+    #[doc(hidden)]
     pub fn add_traffic(&mut self, traffic: Traffic) -> TrafficId {
         self.cluster.traffic.before_change(self.effects.now());
         self.cluster.add_traffic(traffic)
@@ -352,6 +362,7 @@ impl Simulation {
 
     /// Says what the requests of a source ask a proxy for, and from which network they come. Call this before the source
     /// with this name is added.
+    #[doc(hidden)]
     pub fn describe_traffic(&mut self, name: &str, url: Option<RequestUrl>, network: Option<ClientNetwork>) {
         if url.is_none() && network.is_none() {
             return;

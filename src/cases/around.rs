@@ -101,7 +101,7 @@ impl CasesAround {
     fn base_with(&self, harness: &Harness) -> Result<Base, RunFailure> {
         let text = harness.declared_in(&self.file.text);
         let invalid = |errors: ScenarioErrors| RunFailure::Controller(errors.to_string());
-        harness.bind(&mut self.file.parse(&text).map_err(invalid)?.setup)?;
+        harness.bind(&mut self.file.parse(&text).map_err(invalid)?)?;
         let (file, harness) = (self.file.clone(), harness.clone());
         let parse = move |text: &str| {
             let mut scenario = file.parse(text)?;

@@ -10,7 +10,6 @@ mod isolation;
 mod sockets;
 
 use reports::analysis::controllers::{ControllerDefect, TickEnd};
-use reports::analysis::verdict_notes::VerdictNotes;
 use reports::wording::time::time_as_written;
 use scenarios::cluster::processes::seam::SharedProgram;
 use scenarios::controllers::DeclaredController;

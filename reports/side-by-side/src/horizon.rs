@@ -25,6 +25,7 @@ pub enum End {
 impl End {
     /// When the comparison of a scenario with this recording ends, which is never before the end of the recording.
     /// `record` runs the scenario under Swarm up to a later time.
+    #[doc(hidden)]
     #[must_use]
     pub fn time(
         self,

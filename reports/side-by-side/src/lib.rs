@@ -72,6 +72,7 @@ fn run_kubernetes(setup: &kubernetes::Setup, seed: u64, until: SimTime) -> Outco
 impl Comparison {
     /// Runs under Kubernetes what a recording of this set-up has, with the same seed and up to the same time. The facts of
     /// the recording must have been kept. The [`Settings`] are those of the set-up.
+    #[doc(hidden)]
     #[must_use]
     pub fn new(setup: &Setup, recording: &Recording, end: End) -> Self {
         let seed = recording.census.names().seed();

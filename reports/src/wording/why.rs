@@ -170,7 +170,6 @@ impl<'a> Answer<'a> {
 
     /// The conclusions of the answer, which the text has under "In short". Here the first has the state and its main problem,
     /// however long that is.
-    #[doc(hidden)]
     #[must_use]
     pub fn conclusions(&self) -> &[String] {
         &self.summary.conclusions

@@ -157,6 +157,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If the line is not understood.
+    #[doc(hidden)]
     pub fn parse_command(&self, line: &str, input: Option<&str>) -> Result<DockerCommand, CommandFailure> {
         self.parse_command_beside(line, input, &local_client())
     }
@@ -197,6 +198,7 @@ impl Cluster {
     }
 
     /// Lets a client send a command now, without waiting for its answer.
+    #[doc(hidden)]
     pub fn send_command(&mut self, host: Option<HostId>, line: &str, command: DockerCommand) -> CommandId {
         let client = self.next_command(line, command);
         let id = client.id;
@@ -242,6 +244,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If it fails or gets no answer.
+    #[doc(hidden)]
     pub fn run_command(
         &mut self,
         host: Option<HostId>,

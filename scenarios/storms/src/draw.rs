@@ -7,7 +7,6 @@ use super::{application, fault_generator, programs, scheduling};
 impl StormPlan {
     /// The storm that `swarm-sim storm --seeds` runs: [that with an application](Self::with_application) on unequal hosts,
     /// and further services with tight reservations, placement rules, restart policies, update settings and bad releases.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_scheduling(seed: u64, minutes: u32) -> Self {
         let mut plan = Self::with_application(seed, minutes);

@@ -24,7 +24,6 @@ type Typed = (String, String);
 impl StormPlan {
     /// This storm with four more jobs, which fail, lose their nodes, and run again before they are done. Its other steps
     /// stay the same.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_jobs(mut self) -> Self {
         let steps = steps(&self, &mut Stream::named(self.seed, "storm/jobs"));

@@ -98,10 +98,8 @@ pub struct StormReport {
     /// The hash of its trace, as far as it ran.
     pub trace_hash: u64,
     /// What the invariants of scheduling have met.
-    #[doc(hidden)]
     pub coverage: Coverage,
     /// What has happened in it.
-    #[doc(hidden)]
     pub activity: Activity,
 }
 

@@ -14,7 +14,6 @@ const GAP: SimDuration = SimDuration::from_secs(300);
 impl StormPlan {
     /// Adds zone outages to the plan: at random times, all hosts of one zone lose power together. A zone is the set of hosts with one
     /// value of the label `zone`. A plan with fewer than two zones gets no outage.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_zone_outages(mut self) -> Self {
         let scenario = Scenario::parse(&self.text(), "storm", &ScenarioOptions::default());

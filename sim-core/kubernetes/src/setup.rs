@@ -41,7 +41,6 @@ pub struct Setup {
     /// A time at which the leading controller manager renews its lease. Default: a random one.
     pub leader_renews_at: Option<SimTime>,
     /// Decides among the nodes with the highest score, before chance does. Default: empty.
-    #[doc(hidden)]
     pub tie_breaker: Arc<TieBreaker>,
 }
 

@@ -70,6 +70,7 @@ impl<'a> View<'a> {
     }
 
     /// The set-up of the run.
+    #[doc(hidden)]
     #[must_use]
     pub fn setup(&self) -> &'a Setup {
         &self.cluster.setup
@@ -275,6 +276,7 @@ impl<'a> View<'a> {
     }
 
     /// What a task waits for, if the leader delays its start.
+    #[doc(hidden)]
     #[must_use]
     pub fn start_waits(&self, task: TaskId) -> Option<StartWaits> {
         self.leading_loops()?.start_waits(task)
@@ -282,6 +284,7 @@ impl<'a> View<'a> {
 
     /// The rule of the restart policy by which the leader would not replace this task after its end. `None` if it would,
     /// or if there is no leader.
+    #[doc(hidden)]
     #[must_use]
     pub fn restart_refusal(&self, task: TaskId) -> Option<RestartRefusal> {
         let manager = self.leading_manager()?;

@@ -2,7 +2,7 @@
 //!
 //! They offer the part of `BTreeMap` and `BTreeSet` that the engine uses, with the same meaning. The engine has some
 //! 170 types of maps, most of them with few entries; as trees of the standard library they would make up half of its
-//! machine code. Entries are stored in vectors of up to [`CHUNK_MAX`], so a change moves few of them, however large
+//! machine code. Entries are stored in vectors of up to `CHUNK_MAX`, so a change moves few of them, however large
 //! the map is.
 mod chunks;
 pub mod set;
@@ -190,7 +190,6 @@ impl<K: Ord, V> SortedMap<K, V> {
     }
 
     /// The stored key and its value.
-    #[doc(hidden)]
     pub fn get_key_value<Q: Ord + ?Sized>(&self, key: &Q) -> Option<(&K, &V)>
     where
         K: Borrow<Q>,

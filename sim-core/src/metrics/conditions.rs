@@ -177,7 +177,6 @@ impl<'a> Conditions<'a> {
 
     /// The periods of a run in which no manager runs and reaches a majority of the managers, itself included. The managers are those
     /// of the index, and the last period can last to `ended`.
-    #[doc(hidden)]
     #[must_use]
     pub fn quorum_losses(objects: &ObjectIndex, ended: SimTime) -> Vec<Range<SimTime>> {
         let all = objects.faults.all();

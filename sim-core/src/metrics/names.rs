@@ -37,6 +37,7 @@ impl KnownCommand {
 
 impl Names {
     /// Collects the names of a set-up.
+    #[doc(hidden)]
     #[must_use]
     pub fn new(setup: &Setup, seed: u64) -> Self {
         let traffic = setup.traffic.iter().map(named).collect();
@@ -102,6 +103,7 @@ impl Names {
     }
 
     /// A command of the timeline, or one that was added during the run and has started.
+    #[doc(hidden)]
     #[must_use]
     pub fn command(&self, command: CommandId) -> Option<&DockerCommand> {
         self.commands.get(&command).map(|known| &*known.command)

@@ -87,6 +87,7 @@ pub struct ObjectIndex {
 
 impl ObjectIndex {
     /// An empty index.
+    #[doc(hidden)]
     #[must_use]
     pub fn new(setup: &Setup, seed: u64) -> Self {
         ObjectIndex {
@@ -147,6 +148,7 @@ impl ObjectIndex {
     }
 
     /// All faults and repairs so far.
+    #[doc(hidden)]
     #[must_use]
     pub fn faults(&self) -> &FaultLog {
         &self.faults

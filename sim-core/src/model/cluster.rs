@@ -130,6 +130,7 @@ pub struct Cluster {
 
 impl Cluster {
     /// A swarm in which nothing has happened yet.
+    #[doc(hidden)]
     #[must_use]
     pub fn new(id: ClusterId, spec: Arc<ClusterSpec>) -> Self {
         Cluster {

@@ -355,6 +355,7 @@ impl Fact {
     }
 
     /// Passes the names and values that trace files have for this kind of fact, in order.
+    #[doc(hidden)]
     pub fn visit<'a>(&'a self, visitor: &mut FactVisitor<'_, 'a>) {
         self.visit_fields(visitor);
     }

@@ -65,7 +65,6 @@ impl<'a> ImageReference<'a> {
     }
 
     /// The whole reference, with all defaults: `docker.io/library/nginx:latest`.
-    #[doc(hidden)]
     #[must_use]
     pub fn whole(self) -> String {
         let mut whole = format!("{}/{}", self.registry(), self.repository());

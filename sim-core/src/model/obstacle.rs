@@ -119,6 +119,14 @@ impl ObstacleKind {
             )
     }
 
+    /// True for the usual steps from the loss of a replica until its successor serves. They end by themselves.
+    #[must_use]
+    pub fn is_part_of_replacement(self) -> bool {
+        let is_detection = matches!(self, Self::Undetected | Self::NoLeader | Self::NoSession);
+        let is_restart = matches!(self, Self::NoTask | Self::OldTaskStopping | Self::RestartDelay);
+        is_detection || is_restart || self.is_part_of_start()
+    }
+
     /// True for the steps from the placement of a task until it serves.
     pub(crate) fn is_part_of_start(self) -> bool {
         matches!(

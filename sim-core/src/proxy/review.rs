@@ -168,7 +168,6 @@ impl Reviewer {
 
     /// The part of a Traefik that reads the labels of containers, which runs do not simulate. None for other proxies,
     /// and if its flags rule that out.
-    #[doc(hidden)]
     #[must_use]
     pub fn for_containers(setup: &ProxySetup, container: &ContainerSpec) -> Option<Self> {
         let traefik =

@@ -19,7 +19,6 @@ impl Recorder {
     ///
     /// # Panics
     /// If the run has begun.
-    #[doc(hidden)]
     pub fn record_series(&mut self, simulation: &mut Simulation, options: SeriesOptions) {
         assert!(self.at_start.is_none(), "time series are recorded from the start of a run");
         simulation.measure_steps(options.step);
@@ -27,7 +26,6 @@ impl Recorder {
     }
 
     /// Like [`Recording::impact_during`], for a run that has reached `now`.
-    #[doc(hidden)]
     #[must_use]
     pub fn impact_during(&self, period: Range<SimTime>, now: SimTime, view: View<'_>) -> Vec<ServiceImpact> {
         let input = ImpactInput {
@@ -41,14 +39,12 @@ impl Recorder {
     }
 
     /// Like [`Recording::service_histories`], for a run that has reached `now`.
-    #[doc(hidden)]
     #[must_use]
     pub fn service_histories(&self, now: SimTime) -> Vec<ServiceHistory> {
         ServiceHistory::all(self.objects(), &self.metrics.read(now, Totals::default()))
     }
 
     /// The readiness of each running container, with its service, in a run that has reached `now`.
-    #[doc(hidden)]
     pub fn readiness(&self, now: SimTime) -> impl Iterator<Item = (ServiceId, Readiness)> {
         self.metrics.readiness(now)
     }

@@ -69,6 +69,7 @@ impl Recorder {
 
 impl Recording {
     /// What is left out of the facts, if [`Recorder::omit_repetitions`] was called.
+    #[doc(hidden)]
     #[must_use]
     pub fn repetitions(&self) -> &Repetitions {
         &self.census.repetitions

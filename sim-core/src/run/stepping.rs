@@ -8,6 +8,7 @@ const NANOSECOND: SimDuration = SimDuration::from_nanos(1);
 
 impl Simulation {
     /// Handles the next event of [`Simulation::run_before`]. False if there is none left.
+    #[doc(hidden)]
     pub fn step_before(&mut self, end: SimTime, observer: &mut dyn Observer) -> bool {
         self.cluster.open_from = end;
         self.resume(observer);
@@ -15,6 +16,7 @@ impl Simulation {
     }
 
     /// Handles the next event of [`Simulation::run_towards`]. False if there is none left.
+    #[doc(hidden)]
     pub fn step_towards(&mut self, end: SimTime, pause: SimTime, observer: &mut dyn Observer) -> bool {
         self.cluster.open_from = end + NANOSECOND;
         self.resume(observer);

@@ -26,6 +26,7 @@ impl AddressUse {
 
 impl Store {
     /// Counts the addresses of a network. None if it has no subnet.
+    #[doc(hidden)]
     #[must_use]
     pub fn address_use(&self, network: &Network) -> Option<AddressUse> {
         let subnets = network.allocated.as_ref().filter(|subnets| !subnets.is_empty())?;

@@ -43,7 +43,6 @@ pub struct Flows {
     pub counts: SortedMap<(u64, Flow), u64>,
     /// The number of requests that a load balancer had to send elsewhere, by their second and the task that gave no
     /// answer.
-    #[doc(hidden)]
     pub unanswered: SortedMap<(u64, TaskId), u64>,
     /// The time from which none is missing.
     pub since: SimTime,

@@ -58,6 +58,7 @@ fn place_of_volume(spec: &VolumeSpec) -> (Storage, String) {
 impl Mount {
     /// The kind of place that holds its files on a host that does not have its volume yet, and the name, path or address
     /// of that place. An address has no credentials.
+    #[doc(hidden)]
     #[must_use]
     pub fn place(&self, setup: &Setup) -> (Storage, String) {
         let (storage, source) = match self.kind {

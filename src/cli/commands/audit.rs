@@ -31,9 +31,8 @@ pub(crate) fn run(arguments: &AuditArguments) -> Result<ExitStatus, CliError> {
     let loader = Loader::new(&arguments.stacks, &named, &[])?;
     let files = read(&named)?;
     let inputs = InputPaths::new(named.iter().flat_map(|stack| &stack.files));
-    let mut options = AuditOptions::default();
-    options.cluster = Some(arguments.stacks.nodes.flags());
-    options.images.clone_from(&loader.images);
+    let cluster = Some(arguments.stacks.nodes.flags());
+    let mut options = AuditOptions { cluster, images: loader.images.clone(), ..AuditOptions::default() };
     arguments.scenarios.iter().try_for_each(|folder| files::check_folder(folder, "the scenarios"))?;
     // A template can look like anything.
     let (dump, engine) =

@@ -3,7 +3,8 @@ use std::path::Path;
 
 use from_stack::words::{cpus, memory};
 use reports::counted;
-use scenarios::sites::{Site, SiteList};
+use reports::formats::sites::site_json;
+use scenarios::sites::SiteList;
 use serde_json::{Value, json};
 use sim_core::kernel::SortedSet;
 use sim_core::model::Setup;
@@ -50,7 +51,7 @@ pub(super) fn site_lines(sites: &SiteList, source: &ScenarioSource) -> Vec<Strin
 
 /// Adds the model of sites to an answer in JSON.
 pub(super) fn with_sites(mut answer: Value, sites: &SiteList) -> Value {
-    answer["sites"] = sites.sites.iter().map(Site::to_json).collect();
+    answer["sites"] = sites.sites.iter().map(site_json).collect();
     answer["left_out"] = json!(sites.left_out);
     answer
 }

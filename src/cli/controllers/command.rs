@@ -219,13 +219,13 @@ mod tests {
     fn a_command_that_hangs_is_killed_at_the_limit() {
         let text =
             "name: a\ncluster: { managers: 1 }\ncontrollers: [{ name: idle, on: manager-1, every: 5s }]";
-        let setup = Scenario::parse(text, "a.yaml", &ScenarioOptions::default()).expect("it is valid").setup;
+        let scenario = Scenario::parse(text, "a.yaml", &ScenarioOptions::default()).expect("it is valid");
         let isolation = Isolation { has_namespace: false, shell: |_| std::process::Command::new("/bin/sh") };
         let command = ShellCommand {
             patience: Duration::from_millis(50),
             ..ShellCommand::new("sleep 1000", isolation)
         };
-        let mut process = command.start(&DeclaredController::all(&setup)[0], &setup).expect("it starts");
+        let mut process = command.start(&scenario.controllers[0], &scenario.setup).expect("it starts");
         let defect = process.resume(SimTime::from_secs(5), Resume::Tick).expect_err("it hangs");
         assert_eq!(
             defect.problem,

@@ -19,9 +19,8 @@ pub(super) fn of_stack(
     let client = stack.client();
     let mut audited = AuditedStack::new(&name, &stack.files, &client);
     audited.is_name_guessed = stack.is_guessed || stack.name.is_none();
-    let mut settings = AuditOptions::default();
-    settings.cluster = Some(options.nodes.unwrap_or(stack.nodes).flags());
-    settings.images.clone_from(&stack.images);
+    let cluster = Some(options.nodes.unwrap_or(stack.nodes).flags());
+    let settings = AuditOptions { cluster, images: stack.images.clone(), ..AuditOptions::default() };
     let label = stack.paths.iter().map(|path| label(path)).collect::<Vec<_>>().join(",");
     let source = source(label, AuditTarget::Stacks(&[audited]), settings, rates)?;
     Ok(ScenarioSource { is_stack: true, stack_files: stack.written_files(), ..source })

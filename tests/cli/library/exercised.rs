@@ -45,7 +45,7 @@ fn a_policy_that_places_no_task_fails_only_a_strict_check() {
         Tasks ran in 0 of 8 cases (0 placed), and were hit by a fault or command in 0. Took effect: crash in 4, stop in 2, kill in 1, freeze in 5, cut in 1, kill_task in 0, scale in 2, update in 2, drain in 3.
         Not tested: no task got a node in any case: no suitable node (policy rejects 7 nodes: no zone). Check the placement policy, the constraints and the reservations."#]].assert_eq(&coverage.to_string());
     assert_eq!((coverage.exercised.tasks_placed, coverage.exercised.cases_with_tasks), (0, 0));
-    assert!(super::PAGES.contains(&coverage.untested[0].to_string()), "the guide shows it");
+    assert!(super::pages().contains(&coverage.untested[0].to_string()), "the guide shows it");
     let found = cases.strict().check(&harness).expect_err("nothing was tested");
     assert_eq!((*found.failure, found.scenario), (RunFailure::NotTested(coverage.untested), None));
 

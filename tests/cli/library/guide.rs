@@ -4,7 +4,7 @@ use std::error::Error;
 use swarm_sim::cases::{ClusterCases, FaultKind};
 use swarm_sim::{Harness, secs};
 
-use super::PAGES;
+use super::pages;
 
 mod readme {
     use swarm_sim::Harness;
@@ -51,7 +51,7 @@ fn the_first_property_fails_as_the_page_shows() {
         .check(&harness);
 
     let found = outcome.expect_err("Swarm needs longer to notice a crash").to_string();
-    assert!(PAGES.contains(&found), "{found}");
+    assert!(pages().contains(&found), "{found}");
 }
 
 #[test]

@@ -15,7 +15,6 @@ const SHOWN_MAX: usize = 5;
 
 impl Answer<'_> {
     /// True if the text lists findings, whose fixes come from [`with_remedies`](Self::with_remedies).
-    #[doc(hidden)]
     #[must_use]
     pub fn lists_incidents(&self) -> bool {
         !self.findings().is_empty()

@@ -54,7 +54,6 @@ pub enum ProblemKind {
 
 impl Answer<'_> {
     /// The problems of the subject, the most important first. Empty unless it is a service.
-    #[doc(hidden)]
     #[must_use]
     pub fn problems(&self) -> Vec<Problem> {
         let Subject::Service(id) = self.subject else { return Vec::new() };

@@ -12,7 +12,6 @@ pub struct CommandError {
     /// How to fix it; empty if the problem says enough.
     pub help: String,
     /// The key and values with which the lab shell translates `help`, if it can.
-    #[doc(hidden)]
     pub hint: Option<Box<Hint>>,
     /// True if a value or a combination is refused although docker may accept it.
     is_limitation: bool,
@@ -86,7 +85,6 @@ impl CommandError {
     }
 
     /// True if docker refuses the line too. False if only the simulator is known to refuse it.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_of_docker(&self) -> bool {
         match self.problem {

@@ -25,7 +25,6 @@ pub struct DetailedError {
     /// None for most errors.
     pub detail: Option<ErrorDetail>,
     /// What the help says, for other languages. None if the kind of the error is enough to know that.
-    #[doc(hidden)]
     pub hint: Option<Box<Hint>>,
 }
 

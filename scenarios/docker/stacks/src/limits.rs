@@ -18,7 +18,6 @@ pub struct Limit {
     /// How to stay within the limit.
     pub help: &'static str,
     /// The name of its constant, by which other languages choose their help.
-    #[doc(hidden)]
     pub name: &'static str,
     unit: Unit,
 }

@@ -6,7 +6,6 @@ use crate::{DetailedError, ErrorDetail, ErrorKind, Location, StackFile};
 
 impl DetailedError {
     /// The error without its line and the values that it quotes, if they may be secret. `files` are those that were read.
-    #[doc(hidden)]
     #[must_use]
     pub fn masked(mut self, files: &[StackFile]) -> Self {
         let error = &mut self.error;

@@ -79,7 +79,6 @@ impl Stack {
     }
 
     /// The image of each service, with its variables replaced.
-    #[doc(hidden)]
     #[must_use]
     pub fn images(&self) -> Vec<String> {
         self.compose.services.values().map(|service| service.image.clone()).collect()
@@ -130,7 +129,6 @@ impl Stack {
     }
 
     /// The entries of a table at the top of the files, with all scalars as text. Those of later files replace the others.
-    #[doc(hidden)]
     #[must_use]
     pub fn extension(&self, key: &str) -> serde_json::Map<String, serde_json::Value> {
         let entries = self.sources.iter().filter_map(|(_, root)| root.get(key)).flat_map(Node::entries);
@@ -138,7 +136,6 @@ impl Stack {
     }
 
     /// Like [`Self::extension`], for a table in a service.
-    #[doc(hidden)]
     #[must_use]
     pub fn service_extension(&self, service: &str, key: &str) -> serde_json::Map<String, serde_json::Value> {
         let tables = self.definitions_of(service).filter_map(|node| node.get(key));
@@ -146,7 +143,6 @@ impl Stack {
     }
 
     /// The source and the target of each mount of a service, as the files have them. Variables are not replaced.
-    #[doc(hidden)]
     #[must_use]
     pub fn written_mounts(&self, service: &str) -> Vec<(&str, &str)> {
         let mut mounts = Vec::new();
@@ -174,7 +170,6 @@ impl Stack {
     }
 
     /// True if one of the files has a value at a key path, also through an anchor.
-    #[doc(hidden)]
     #[must_use]
     pub fn has_value(&self, keys: &[&str]) -> bool {
         self.sources
@@ -183,7 +178,6 @@ impl Stack {
     }
 
     /// True if a service has a variable from an env file that gives it to another service too.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_from_shared_env_file(&self, service: &str, variable: &str) -> bool {
         let Some(own) = self.compose.services.get(service) else { return false };

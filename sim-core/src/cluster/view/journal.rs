@@ -7,12 +7,14 @@ use crate::worker::has_health_check;
 
 impl<'a> View<'a> {
     /// The timers of the control loops and the decisions of the scheduler, if the run is captured.
+    #[doc(hidden)]
     #[must_use]
     pub fn journal(&self) -> Option<&'a Journal> {
         self.effects?.explanations.journal.as_deref()
     }
 
     /// The nodes that the leader waits for now: their heartbeat is overdue, or their host is silent.
+    #[doc(hidden)]
     #[must_use]
     pub fn missing_heartbeats(&self, now: SimTime) -> Vec<Wait> {
         let (Some(leader), Some(store)) = (self.leader(), self.store()) else { return Vec::new() };

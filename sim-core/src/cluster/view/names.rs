@@ -18,6 +18,7 @@ pub struct NamedAddress {
 impl View<'_> {
     /// The addresses behind a name, as a container on this host finds them that is attached to all overlay networks
     /// which the host has joined. Empty if the name is unknown there. Upper and lower case do not matter.
+    #[doc(hidden)]
     #[must_use]
     pub fn resolve(&self, host: HostId, name: &str) -> Vec<NamedAddress> {
         let Some(host) = self.cluster.hosts.get(host) else { return Vec::new() };

@@ -55,7 +55,6 @@ impl Default for DataBehaviour {
 
 impl DataBehaviour {
     /// The first of the [required](DataBehaviour::requires) variables, if a container runs the program and has a value for none.
-    #[doc(hidden)]
     #[must_use]
     pub fn missing_variable(&self, container: &ContainerSpec) -> Option<&str> {
         let first = self.requires.first()?;

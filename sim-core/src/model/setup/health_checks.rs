@@ -32,7 +32,6 @@ impl CheckVerdict {
     }
 
     /// A program that the health check of a container runs, and that is not among the `programs` of its image.
-    #[doc(hidden)]
     #[must_use]
     pub fn missing_program(container: &ContainerSpec, setup: &Setup) -> Option<String> {
         let missing = Cell::default();

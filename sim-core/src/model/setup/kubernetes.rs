@@ -19,6 +19,7 @@ pub struct Settings {
 
 impl Settings {
     /// The settings that apply to a set-up.
+    #[doc(hidden)]
     #[must_use]
     pub fn of(setup: &Setup) -> Self {
         setup.changed_kubernetes.unwrap_or(setup.kubernetes)

@@ -14,7 +14,6 @@ pub struct ShellSession {
     /// The host on which the next line would run.
     pub host: Option<HostId>,
     /// The host name of the container in which it would run.
-    #[doc(hidden)]
     pub container: Option<String>,
     /// What it takes to play the scripts with another seed.
     pub source: ScriptSource,
@@ -33,7 +32,6 @@ pub struct ScriptSource {
     /// The number of hosts before the scripts added any.
     pub first_host: usize,
     /// True if these hosts give way to those of a tutorial.
-    #[doc(hidden)]
     pub has_placeholders: bool,
     /// The number of traffic sources before theirs.
     pub first_traffic: usize,
@@ -56,7 +54,6 @@ pub struct Exchange {
     /// The host of its prompt.
     pub host: HostId,
     /// The hostname of the container in which it was typed.
-    #[doc(hidden)]
     pub container: Option<String>,
     /// What was typed, without here-documents and with secrets masked.
     pub line: String,

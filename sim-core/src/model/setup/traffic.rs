@@ -281,6 +281,7 @@ pub enum Spread {
 
 impl Spread {
     /// Chooses a span.
+    #[doc(hidden)]
     pub fn draw(self, rng: &mut Stream) -> SimDuration {
         match self {
             Spread::Constant(span) => span,

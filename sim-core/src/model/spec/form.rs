@@ -58,6 +58,7 @@ impl MountBlock {
 
 impl MountOptions {
     /// Notes that a block is present, but empty.
+    #[doc(hidden)]
     pub fn add_empty_block(&mut self, block: MountBlock) {
         *self.other.entry(EMPTY_BLOCKS.to_owned()).or_default() += &format!("{},", block.name());
     }
@@ -70,6 +71,7 @@ impl MountOptions {
 impl ServiceSpec {
     /// Keeps the form of a request: these blocks of its container, whether it has an endpoint, the spelling of its
     /// image, and the order of its networks.
+    #[doc(hidden)]
     pub fn keep_form(&mut self, blocks: ContainerBlocks) {
         let container = &mut Arc::make_mut(&mut self.task).container;
         let usual = ContainerBlocks::with_content(container);

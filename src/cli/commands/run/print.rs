@@ -6,7 +6,7 @@ use reports::formats::json::RunJson;
 use reports::formats::report::{report_beginning, report_end};
 use reports::wording::text::ReportStyle;
 use reports::{PlacementExplanation, Run, perfetto_json, phrases, say};
-use scenarios::reporting::finished_run;
+use scenarios::reporting::{answer_input, finished_run};
 use scenarios::runner::RunOutcome;
 
 use super::folder::ReportFolder;

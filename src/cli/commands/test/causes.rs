@@ -1,6 +1,5 @@
 //! What `test` says about a run that has failed: each failed expectation with its cause, and the violated invariants.
 use reports::analysis::answer::RunAnswer;
-use reports::analysis::verdict_notes::VerdictNotes;
 use reports::formats::answer::failure_causes;
 use reports::formats::controllers::{CONTROLLER_LINES_MAX, controllers_text};
 use reports::locale::Locale;

@@ -267,6 +267,7 @@ impl Subject<'_> {
         }
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other obstacles have no code of their own")]
     pub(super) fn cause_of_obstacle(self, obstacle: Obstacle) -> Cause {
         match obstacle {
             // A quorum would not help a service that has no other node.
@@ -285,23 +286,8 @@ impl Subject<'_> {
             | Obstacle::Unhealthy { .. }
             | Obstacle::OutOfMemory { .. }
             | Obstacle::UnusableData { .. } => Cause::TasksFail,
-            Obstacle::NoAddress
-            | Obstacle::Hangs
-            | Obstacle::StrandedJob { .. }
-            | Obstacle::UpdateDelay
-            | Obstacle::UpdateMonitor => Cause::Other,
-            Obstacle::Undetected { .. }
-            | Obstacle::NoLeader
-            | Obstacle::NoSession { .. }
-            | Obstacle::NoTask
-            | Obstacle::OldTaskStopping
-            | Obstacle::RestartDelay
-            | Obstacle::Scheduling
-            | Obstacle::NetworkJoin
-            | Obstacle::Pull
-            | Obstacle::Start
-            | Obstacle::NotListening
-            | Obstacle::HealthCheck => self.cause_of_replacement(),
+            step if step.kind().is_part_of_replacement() => self.cause_of_replacement(),
+            _ => Cause::Other,
         }
     }
 

@@ -69,7 +69,7 @@ fn row(rule: &Rule) -> String {
         DataRisk::Colocation => "if only one task runs at a time",
         DataRisk::Concurrency | DataRisk::Downgrade | DataRisk::Relocation | DataRisk::Interruption => "no",
         DataRisk::Rescheduling => "if it stays on the node with its data",
-        DataRisk::Repetition | _ => panic!("the docs need words for {:?}", rule.data_risk),
+        DataRisk::Repetition => panic!("the docs need words for {:?}", rule.data_risk),
     };
     format!(
         "| {} | {} | {} | {with_data} |\n",

@@ -140,7 +140,7 @@ fn a_standing_finding_is_not_cut_inside_a_path() {
 fn several_stacks() {
     let (case, text) = (Case::was(STACK), STACK.replace("api:1.4", "api:1.5"));
     let mut set = PlanSet::new(vec![case.plan(STACK), case.plan(&text)]);
-    "wiki".clone_into(&mut set.reports[0].plan.stack);
+    "wiki".clone_into(&mut set.reports[0].stack);
     expect![[r#"
         1 of 2 stacks changes.
 

@@ -67,13 +67,17 @@ impl Attempt {
         // The tasks of a single service fit in any order or in none.
         let (mut scenario, race, mut untried_deployments) =
             if varies_ties && services > 1 { find_race(scenario, is_last) } else { (scenario, None, 0) };
+
         let mut judged = losses(&scenario, days);
         let reaches = |judged: &Option<Losses>| {
             judged.as_ref().is_some_and(|losses| losses.sizing.availability.weakest_part >= target)
         };
+
+        // One placement can be lucky. Others are only worth their cost if this size can be the answer.
+        let may_be_answer = reaches(&judged) || is_last;
         let mut placements = 1;
         if varies_ties
-            && (reaches(&judged) || is_last)
+            && may_be_answer
             && let Some(worst) = &mut judged
         {
             let others = Share::SizePlacements.runs(worst.work).clamp(1, PLACEMENTS);
@@ -81,6 +85,7 @@ impl Attempt {
             untried_deployments += PLACEMENTS - others;
             scenario = worst_placement(worst, scenario, others, days);
         }
+
         let is_enough = reaches(&judged);
         let (sizing, costs) = judged.map(|losses| (losses.sizing, losses.costs)).unzip();
         let mut attempt = Attempt {
@@ -96,6 +101,7 @@ impl Attempt {
             placements,
             untried_deployments,
         };
+
         if attempt.sizing.is_none() {
             attempt.explain_deployment();
         } else {
@@ -119,12 +125,18 @@ impl Attempt {
             self.costs.iter().filter(|cost| below.contains(cost.service.as_str())).collect();
         let mut unavoidable: SortedMap<&String, f64> = SortedMap::new();
         for cost in &costs {
-            if cost.lacks_room || cost.cause.as_ref().is_some_and(|cause| cause.outlook == Outlook::Room) {
+            let needs_more_workers =
+                cost.lacks_room || cost.cause.as_ref().is_some_and(|cause| cause.outlook == Outlook::Room);
+            if needs_more_workers {
                 return;
             }
             *unavoidable.entry(&cost.service).or_default() += cost.unavoidable_seconds();
         }
-        self.is_hopeless = unavoidable.values().any(|seconds| *seconds > (1.0 - target) * days * DAY);
+
+        let allowed_seconds = (1.0 - target) * days * DAY;
+        self.is_hopeless = unavoidable.values().any(|seconds| *seconds > allowed_seconds);
+
+        // The obstacle is that of the loss which costs the weakest service most.
         let weakest = self.sizing.as_ref().map(|sizing| &sizing.availability.weakest);
         costs.retain(|cost| Some(&cost.service) == weakest);
         let greatest =

@@ -119,6 +119,7 @@ impl<'a> Causes<'a> {
         Some(&*self.deployed.store()?.service_by_name(service)?.spec)
     }
 
+    #[expect(clippy::wildcard_enum_match_arm, reason = "other obstacles decide nothing")]
     fn outlook(&self, spec: &ServiceSpec, obstacle: Obstacle) -> Outlook {
         let is_single = spec.mode == ServiceMode::Replicated { replicas: 1 };
         let is_confined = spec.task.constraints().iter().any(excludes_plain_worker);
@@ -154,20 +155,8 @@ impl<'a> Causes<'a> {
             | Obstacle::Exits { .. }
             | Obstacle::Unhealthy { .. }
             | Obstacle::Hangs => Outlook::Fixed,
-            Obstacle::Undetected { .. }
-            | Obstacle::NoLeader
-            | Obstacle::NoSession { .. }
-            | Obstacle::NoTask
-            | Obstacle::OldTaskStopping
-            | Obstacle::RestartDelay
-            | Obstacle::Scheduling
-            | Obstacle::NetworkJoin
-            | Obstacle::Pull
-            | Obstacle::Start
-            | Obstacle::NotListening
-            | Obstacle::HealthCheck
-            | Obstacle::UpdateDelay
-            | Obstacle::UpdateMonitor => Outlook::Open,
+            // The steps of a replacement or an update. More workers may or may not help.
+            _ => Outlook::Open,
         }
     }
 

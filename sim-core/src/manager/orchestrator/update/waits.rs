@@ -46,6 +46,7 @@ pub enum SlotWaits {
         /// The task.
         task: TaskId,
         /// What the task is waiting for. None while its start is being written.
+        #[doc(hidden)]
         waits: Option<StartWaits>,
     },
     /// A new task to reach state RUNNING. There is no timeout.

@@ -55,16 +55,21 @@ pub(super) fn find<'c, 'a>(case: &'c Case<'a>) -> (Vec<Draft>, Vec<&'c ServiceHi
             groups.entry((kind.code, root)).or_insert((kind, nearest, Group { case, members: Vec::new() }));
         group.members.push(member);
     }
+
     let mut drafts: Vec<_> = groups
         .values()
         .map(|(kind, nearest, group)| draft(kind, group, nearest.as_ref(), cluster.as_ref()))
         .collect();
+
+    // A global service that no node is meant for has no replica that could be in trouble.
     for service in case.services.iter().filter(|service| {
         service.is_per_node() && !service.is_job() && !service.tasks().any(TaskRecord::is_live)
     }) {
         drafts
             .extend(cluster.as_ref().and_then(|cluster| without_nodes(case, service, cluster, &mut waiting)));
     }
+
+    // A loop with long periods shows only in the history of a service that looks well now.
     let is_diagnosed =
         |name: &str| drafts.iter().any(|draft| draft.row.services.iter().any(|service| service == name));
     let slow: Vec<_> = case
@@ -85,48 +90,63 @@ fn is_pending(task: &TaskRecord<'_>) -> bool {
 /// True if a replica needs a diagnosis. Periodic work, finished jobs, reboots and surplus slots do not.
 fn is_in_trouble<'a>(case: &Case<'a>, (service, replica): Member<'_, 'a>) -> bool {
     let task = replica.witness();
+    let has_completed = task.state == TaskState::Complete;
     match replica.condition {
         Condition::Running => false,
         Condition::Starting => restarts::is_delayed(case, (service, replica)),
-        // A global service waits on each node that it is not meant for.
-        Condition::Unschedulable => {
-            !(service.is_per_node()
-                && matches!(task.class(), Some(ErrorClass::Platform | ErrorClass::Constraints))
-                && service.tasks().any(TaskRecord::runs)
-                && !service.is_updating())
-        }
+        Condition::Unschedulable => !is_on_unmeant_node(service, task),
         Condition::Stuck | Condition::Stranded => true,
         Condition::Looping if replica.may_have_rebooted() => false,
-        Condition::Looping => {
-            task.state != TaskState::Complete
-                || !service.is_job()
-                    && (case.is_server(service) || !is_periodic(task) || case.pasted.is_some())
-        }
+        Condition::Looping => !(has_completed && is_meant_to_repeat(case, service, task)),
         Condition::Ended => {
-            let node = &task.task.node_id;
-            let is_wanted = match service.is_per_node() {
-                true => {
-                    !task.is_on_lost_node
-                        && task.state != TaskState::Shutdown
-                        && task.class() != Some(ErrorClass::Evicted)
-                        && case.allows(service.name(), node) != Some(false)
-                        && case.node(node).is_none_or(is_active)
-                }
-                false => wanted(service).map_or(task.state != TaskState::Shutdown, |count| {
-                    count
-                        > service
-                            .replicas
-                            .iter()
-                            .filter(|sibling| sibling.condition != Condition::Ended)
-                            .count() as u64
-                }),
-            };
-            is_wanted
-                && (task.state != TaskState::Complete
-                    || case.is_server(service)
-                    || !service.is_job() && (case.pasted.is_some() || task.took > DAY || is_pool(service)))
+            is_wanted(case, service, task) && !(has_completed && is_meant_to_end(case, service, task))
         }
     }
+}
+
+/// A global service has a pending task on each node that it is not meant for. That is no trouble while it runs elsewhere.
+fn is_on_unmeant_node(service: &ServiceHistory<'_>, task: &TaskRecord<'_>) -> bool {
+    let is_excluded = matches!(task.class(), Some(ErrorClass::Platform | ErrorClass::Constraints));
+    let runs_elsewhere = service.tasks().any(TaskRecord::runs);
+    service.is_per_node() && is_excluded && runs_elsewhere && !service.is_updating()
+}
+
+/// True if the service still asks for the replica whose last task this is.
+fn is_wanted<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, task: &TaskRecord<'a>) -> bool {
+    let was_shut_down = task.state == TaskState::Shutdown;
+    if service.is_per_node() {
+        let node = &task.task.node_id;
+        let has_left_node =
+            task.is_on_lost_node || was_shut_down || task.class() == Some(ErrorClass::Evicted);
+        let is_allowed = || case.allows(service.name(), node) != Some(false);
+        return !has_left_node && is_allowed() && case.node(node).is_none_or(is_active);
+    }
+
+    // A scale-down leaves slots that have ended. They are surplus if the others make up the number.
+    let others = service.replicas.iter().filter(|sibling| sibling.condition != Condition::Ended);
+    match wanted(service) {
+        Some(count) => count > others.count() as u64,
+        None => !was_shut_down,
+    }
+}
+
+/// True if tasks that exit with code 0 and start again do so on purpose, as a substitute for cron.
+fn is_meant_to_repeat<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, task: &TaskRecord<'a>) -> bool {
+    // Pasted output shows neither commands nor restart delays, so nothing in it excuses an exit.
+    let shows_spec = case.pasted.is_none();
+    service.is_job() || shows_spec && !case.is_server(service) && is_periodic(task)
+}
+
+/// True if a task that has exited with code 0, and has no successor, has simply done its work.
+fn is_meant_to_end<'a>(case: &Case<'a>, service: &ServiceHistory<'a>, task: &TaskRecord<'a>) -> bool {
+    if case.is_server(service) {
+        return false;
+    }
+
+    // What has run for more than a day, or as one of a pool, was a worker that should have gone on.
+    let shows_spec = case.pasted.is_none();
+    let looks_like_worker = task.took > DAY || is_pool(service);
+    service.is_job() || shows_spec && !looks_like_worker
 }
 
 /// True for several replicas that are restarted after a failure. A task that is to run once rarely has such siblings.
@@ -185,32 +205,38 @@ fn root_cause<'a>(
         (_, _, None) => {
             (if task.state == TaskState::Rejected { &starts::OTHER } else { &exits::UNKNOWN }, service_name)
         }
-        (_, _, Some(class)) => (
-            of_error(class),
-            match class.scope() {
-                FailureScope::Image
-                    if matches!(
-                        class,
-                        ErrorClass::RateLimit
-                            | ErrorClass::RegistryTls
-                            | ErrorClass::RegistryUnreachable
-                            | ErrorClass::Unauthorized
-                    ) =>
-                {
-                    registry(task).to_owned()
-                }
-                FailureScope::Image => image(task).to_owned(),
-                FailureScope::Node => String::new(),
-                FailureScope::Sources if case.pasted.is_none() => mounts::sources(task).join(" "),
-                FailureScope::Mounts
-                | FailureScope::Sources
-                | FailureScope::User
-                | FailureScope::Program
-                | FailureScope::Ports
-                | FailureScope::Limits
-                | FailureScope::Container => service_name,
-            },
-        ),
+        (_, _, Some(class)) => (of_error(class), source_of_error(case, service_name, task, class)),
+    }
+}
+
+/// What the tasks that fail with an error for the same reason have in common.
+fn source_of_error(
+    case: &Case<'_>,
+    service_name: String,
+    task: &TaskRecord<'_>,
+    class: ErrorClass,
+) -> String {
+    let is_of_registry = matches!(
+        class,
+        ErrorClass::RateLimit
+            | ErrorClass::RegistryTls
+            | ErrorClass::RegistryUnreachable
+            | ErrorClass::Unauthorized
+    );
+    match class.scope() {
+        FailureScope::Image if is_of_registry => registry(task).to_owned(),
+        FailureScope::Image => image(task).to_owned(),
+        // One row names all nodes with the error.
+        FailureScope::Node => String::new(),
+        // Pasted output does not show mounts.
+        FailureScope::Sources if case.pasted.is_none() => mounts::sources(task).join(" "),
+        FailureScope::Mounts
+        | FailureScope::Sources
+        | FailureScope::User
+        | FailureScope::Program
+        | FailureScope::Ports
+        | FailureScope::Limits
+        | FailureScope::Container => service_name,
     }
 }
 
@@ -219,17 +245,23 @@ fn draft(kind: &Kind, group: &Group<'_, '_>, nearest: Option<&Nearest>, cluster:
     let mut draft = group.draft(kind);
     draft.row.whole_error = whole_errors::of_task(group.case, group.service(), group.task());
     ruled_out::remove(group.case, group.service(), group.task(), &mut draft);
+
+    // The causes and repairs of its kind. Constraints that no node meets explain more than the nearest node does.
     let is_excluded = is_pending(group.task()) && constraints::exclude_all(group.case, group.service());
     match cluster.filter(|_| is_excluded) {
         Some(cluster) => constraints::explain(group.case, &group.services(), cluster, &mut draft),
         None => explain(kind, group, nearest.zip(cluster), &mut draft),
     }
+
+    // What holds for every kind. Each step sees the repairs of those before it.
     replace_dropped_task(group, &mut draft);
     add_general_repair(group, &mut draft);
     note_possible_scale_down(group, &mut draft);
     offer_last_node(group, &mut draft);
     require_old_image(group, &mut draft);
     note_unfinished_update(group, &mut draft);
+
+    // A rollback is for one service. It brings back no task that was given up, unless an update is paused for that.
     if let [service] = &group.services()[..]
         && (kind.code != restarts::KIND.code || service.is_paused())
     {
