@@ -33,16 +33,15 @@ use std::sync::{Arc, Mutex};
 
 use reports::analysis::untested::Untested;
 use sim_core::kernel::SortedSet;
+pub use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::metrics::{Measurement, ObjectIndex};
 use sim_core::model::setup::{Stimulus, TimelineEntry, Traffic};
+pub use sim_core::model::{Availability, Fact, NodeRole, NodeState, TaskState};
 use sim_core::model::{FactRecord, HostId, TrafficId};
 use sim_core::record::{Keep, Recorder, Recording};
 use sim_core::traffic::Tally;
 use sim_core::{Observer, Simulation, Store, View};
-
-pub use sim_core::kernel::{SimDuration, SimTime};
-pub use sim_core::model::{Availability, Fact, NodeRole, NodeState, TaskState};
 
 pub use self::builder::{ClusterBuilder, Machine};
 pub(crate) use self::command::ANSWER_TIMEOUT;

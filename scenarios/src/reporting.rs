@@ -1,14 +1,14 @@
 //! What reports need to know about a scenario and its run.
+use reports::analysis::answer::{AnswerInput, Claim, ClaimSubject};
+use reports::analysis::sites::SiteList;
 use reports::{ExpectationResult, ExpectationStatus, Run, ScenarioInfo};
+use sim_core::kernel::SimTime;
 
 use crate::expect::{ExpectationSubject, When};
 use crate::runner::{Judgement, RunOutcome, Verdict};
 pub use crate::scenario::describe;
 use crate::scenario::{Expectation, Scenario};
 pub use crate::source_map::places;
-use reports::analysis::answer::{AnswerInput, Claim, ClaimSubject};
-use reports::analysis::sites::SiteList;
-use sim_core::kernel::SimTime;
 
 /// A finished run as the input of reports. `info` comes from [`describe`], and `expectations` from [`expectations`].
 #[must_use]

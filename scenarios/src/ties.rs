@@ -24,7 +24,6 @@ const DRAWS_MIN: usize = 3;
 
 /// The part of the outcome that is compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Scope {
     /// Verdicts, lost requests, and what happens to services.
     Run,

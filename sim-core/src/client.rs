@@ -33,37 +33,34 @@ mod version;
 mod volume;
 mod words;
 
-pub use events::EngineEvent;
-pub use format::format_fields;
-pub use image_defaults::{exposed_ports, full_command};
-pub use plan::is_simulated;
-pub use summaries::{NetworkSummary, TaskContainer, has_terminal};
-pub use volume::volume_fields;
-pub use words::{human_duration, pretty, with_digest};
-
-pub(crate) use api::ApiView;
-pub(crate) use command::{CommandRun, NodeIds};
-pub(crate) use deploy_order::in_deploy_order;
-pub(crate) use engine::MANAGERS_LIMIT;
-pub(crate) use error::{ClientError, EngineError};
-pub use local::ContainerDetails;
-pub use local::ContainerEndpoint;
-pub(crate) use local::{image_json, image_table, inspected, output_of};
-pub(crate) use logs::{ContainerLog, LogSource};
-pub(crate) use network::network_table;
-pub(crate) use network_json::{bridge_addresses, endpoint_id, find_local_network, local_networks};
-pub(crate) use node::{node_pretty, node_table};
-pub(crate) use plan::{Ask, ManagerState, OwnHost};
-pub(crate) use service::service_table;
-pub(crate) use service_pretty::service_pretty;
-pub(crate) use task::{first_tasks, task_table};
-pub(crate) use volume::prune_filter;
-
 use crate::kernel::SimTime;
 use crate::model::calendar;
 pub(crate) use crate::model::calendar::date_of_certificate;
 pub(crate) use crate::model::program::Program;
 use crate::model::spec::hex_id;
+pub(crate) use api::ApiView;
+pub(crate) use command::{CommandRun, NodeIds};
+pub(crate) use deploy_order::in_deploy_order;
+pub(crate) use engine::MANAGERS_LIMIT;
+pub(crate) use error::{ClientError, EngineError};
+pub use events::EngineEvent;
+pub use format::format_fields;
+pub use image_defaults::{exposed_ports, full_command};
+pub use local::{ContainerDetails, ContainerEndpoint};
+pub(crate) use local::{image_json, image_table, inspected, output_of};
+pub(crate) use logs::{ContainerLog, LogSource};
+pub(crate) use network::network_table;
+pub(crate) use network_json::{bridge_addresses, endpoint_id, find_local_network, local_networks};
+pub(crate) use node::{node_pretty, node_table};
+pub use plan::is_simulated;
+pub(crate) use plan::{Ask, ManagerState, OwnHost};
+pub(crate) use service::service_table;
+pub(crate) use service_pretty::service_pretty;
+pub use summaries::{NetworkSummary, TaskContainer, has_terminal};
+pub(crate) use task::{first_tasks, task_table};
+pub(crate) use volume::prune_filter;
+pub use volume::volume_fields;
+pub use words::{human_duration, pretty, with_digest};
 
 /// What the output depends on besides the answers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -31,10 +31,6 @@ mod timeline;
 mod traffic;
 pub mod view;
 
-pub use engine_api::{EngineQuery, EngineRefusal};
-pub use engine_view::{EngineView, Membership};
-pub use view::{NamedAddress, RaftMember, View};
-
 use std::collections::VecDeque;
 use std::sync::Arc;
 
@@ -59,6 +55,9 @@ use crate::protocol::{
     Request, Response, RpcMessage, Timer,
 };
 use crate::traffic::TrafficEngine;
+pub use engine_api::{EngineQuery, EngineRefusal};
+pub use engine_view::{EngineView, Membership};
+pub use view::{NamedAddress, RaftMember, View};
 
 /// All hosts and the network between them.
 #[derive(Clone, Debug)]

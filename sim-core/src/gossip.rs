@@ -36,8 +36,6 @@ mod versions;
 
 #[cfg(test)]
 mod tests;
-pub use message::RecordKey;
-
 use std::fmt;
 
 use self::events::GossipEvent;
@@ -50,6 +48,7 @@ use crate::kernel::queue::EventQueue;
 use crate::kernel::random::Streams;
 use crate::kernel::{SimDuration, SimTime, SortedMap, SortedSet, StateDigest};
 use crate::model::{HostId, IdMap, NetworkId, ObjectId};
+pub use message::RecordKey;
 
 /// The value of a record. Gossip only needs to know its size.
 pub trait Payload: Clone + fmt::Debug {

@@ -14,6 +14,8 @@ pub mod sorted;
 pub mod time;
 pub mod trace;
 
+pub(crate) use sim_derive::StateDigest;
+
 pub(crate) use bits::BitSet;
 pub(crate) use digest::{DebugText, Renamed};
 pub use digest::{Digest, StateDigest};
@@ -22,7 +24,6 @@ pub use queue::{EventQueue, TimerId};
 pub use random::{Ppm, Stream, Streams};
 pub use ratio::Ratio;
 pub(crate) use shared::Shared;
-pub(crate) use sim_derive::StateDigest;
 pub use sort::SortIndirect;
 pub use sorted::{SortedMap, SortedSet};
 pub use time::{SimDuration, SimTime};

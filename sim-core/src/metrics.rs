@@ -167,7 +167,6 @@ pub struct Totals<'a> {
 
 /// A change of the MANAGER STATUS that the leader shows for another manager.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ReachabilityChange {
     /// When it changed.
     pub time: SimTime,

@@ -45,6 +45,7 @@ pub mod unix_path;
 pub mod version;
 pub mod volume;
 
+use crate::kernel::{SimTime, StateDigest};
 pub use cluster::{Cluster, ClusterSpec, ExternalCa, HEARTBEAT_EPSILON, RaftConfig, TokenGenerations};
 pub use command::DockerCommand;
 pub use constraint::{Constraint, ConstraintError};
@@ -53,15 +54,12 @@ pub use endpoint::{
     ServiceRecord,
 };
 pub use explanation::{ExplainRequest, Explanation, Explanations};
-pub use fact::InfrastructureEvent;
-pub use fact::{Absence, MemoryShare, MissingNeed, NeedFact, NeedReaction, OomKill, OomScope};
 pub use fact::{
-    CommandId, ContainerEvent, Fact, FactId, FactRecord, FactValue, Loss, ManagerEvent, NoEffect, RaftRole,
-    RequestsFailed, SessionEvent, Subject,
+    Absence, CommandId, ContainerEvent, DataEvent, DataFact, Fact, FactId, FactRecord, FactValue,
+    InfrastructureEvent, LeftCopy, Loss, ManagerEvent, MemoryShare, MissingNeed, NeedFact, NeedReaction,
+    NoEffect, OomKill, OomScope, ProxyFact, ProxyFailure, ProxyProblem, RaftRole, RequestsFailed,
+    SessionEvent, StandaloneEvent, StandaloneFact, Subject,
 };
-pub use fact::{DataEvent, DataFact, LeftCopy};
-pub use fact::{ProxyFact, ProxyFailure, ProxyProblem};
-pub use fact::{StandaloneEvent, StandaloneFact};
 pub use failure::{Failure, FailureCause, FailureDetail};
 pub(crate) use fault::Heading;
 pub use fault::{
@@ -95,8 +93,6 @@ pub use task::{Slot, Task, TaskState, TaskStatus};
 pub use volume::{
     ANONYMOUS_LABEL, DataCertainty, DataCopy, DataState, LOCAL_DRIVER, Storage, Volume, VolumeSpec,
 };
-
-use crate::kernel::{SimTime, StateDigest};
 
 /// The metadata that the store keeps for every object (spec control-plane 4).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, StateDigest)]

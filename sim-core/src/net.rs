@@ -12,9 +12,6 @@ mod overlay;
 mod stalls;
 mod topology;
 
-pub(crate) use stalls::{Direction, Stalls, opens_peer_connection};
-pub(crate) use topology::{Link, Topology};
-
 use std::collections::VecDeque;
 
 use self::overlay::Overlays;
@@ -22,6 +19,8 @@ use crate::kernel::{Ppm, SimDuration, SimTime, SortedMap, StateDigest, Stream};
 use crate::model::{FactId, Fault, Heading, HostId, IdMap, Place, SwarmPort};
 use crate::protocol::capture::LinkFaults;
 use crate::protocol::{CallId, Component, Envelope};
+pub(crate) use stalls::{Direction, Stalls, opens_peer_connection};
+pub(crate) use topology::{Link, Topology};
 
 /// Pause before a lost packet of a connection is sent again. Each further pause is twice as long.
 const RETRANSMISSION: SimDuration = SimDuration::from_millis(200);

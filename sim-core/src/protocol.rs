@@ -20,8 +20,8 @@ mod timers;
 pub mod usage;
 mod validity;
 
+use crate::model::{FactId, Heading, HostId};
 pub(crate) use addresses::ForeignAddress;
-pub(crate) use api::VolumeRequest;
 pub(crate) use api::decimal::{general_notation, json_notation};
 pub use api::{
     ApiError, ApiRead, ApiRequest, ApiResponse, ApiWrite, FileError, Filters, ManagerStatus, MemberList,
@@ -31,7 +31,7 @@ pub use api::{
 pub(crate) use api::{
     ContainerHealth, ContainerListing, ContainerState, EngineInfo, EngineNetworks, EngineRequest,
     EngineResponse, HostRequest, JoinedNetwork, LocalAnswer, LocalState, NodeAddresses, SwarmRequest,
-    find_container,
+    VolumeRequest, find_container,
 };
 pub(crate) use container_times::ContainerTimes;
 pub(crate) use effects::Effects;
@@ -53,8 +53,6 @@ pub(crate) use request::{
 pub use timers::LoopKind;
 pub(crate) use timers::{AgentTimer, ClientTimer, LoopTimer, ManagerTimer, NodeTimer, ProgramTimer, Timer};
 pub(crate) use validity::{VALIDITY_MIN, Validity};
-
-use crate::model::{FactId, Heading, HostId};
 
 /// An event of the simulation. Events are ordered by time and sequence, never by content.
 #[derive(Clone, Debug)]

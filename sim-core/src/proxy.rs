@@ -74,7 +74,6 @@ pub(crate) trait Proxy: Debug + Send + Sync + RefUnwindSafe {
 
 /// A request that a route is meant for.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RoutedRequest {
     /// What it asks for.
     pub url: RequestUrl,

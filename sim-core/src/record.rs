@@ -16,8 +16,6 @@ mod specs;
 
 use std::sync::Arc;
 
-pub use specs::{Existence, SpecHistory};
-
 use self::quotations::as_displayed;
 use self::reachability::ReachabilityHistory;
 use crate::cluster::View;
@@ -31,6 +29,7 @@ use crate::progress::{Clients, ServiceProgress};
 use crate::run::{Observer, Simulation};
 use crate::traffic::Tally;
 use crate::volumes::Volumes;
+pub use specs::{Existence, SpecHistory};
 
 /// From this length on, the list of facts grows in larger steps, because it is moved each time. Memory that is not yet
 /// used costs nothing.

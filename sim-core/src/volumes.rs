@@ -8,13 +8,12 @@ mod replicas;
 mod storage;
 mod uses;
 
+use self::containers::ContainerMounts;
 pub(crate) use self::objects::VolumeError;
 pub use self::replicas::ReplicaData;
+use self::replicas::{Content, Replica, ReplicaKey, Start};
 pub(crate) use self::storage::is_shared_folder;
 pub use self::uses::cannot_hold_data;
-
-use self::containers::ContainerMounts;
-use self::replicas::{Content, Replica, ReplicaKey, Start};
 use crate::kernel::{Digest, SimTime, SortedMap, StateDigest};
 use crate::model::{DataCertainty, DataCopy, DataEvent, DataFact, HostId, Setup, TaskId, Volume};
 

@@ -201,7 +201,7 @@ impl Comparison {
                 format!("is on {name}, which is NotReady; {outlook}")
             }
             _ if pod.ready_since.is_some() => format!("is listed as ready on {name}{reality}"),
-            Phase::Pending | Phase::Running | _ => match container {
+            Phase::Pending | Phase::Running => match container {
                 Some(ContainerEvent::BackOff(_)) => {
                     format!("is in CrashLoopBackOff on {name}, and is never moved for that")
                 }
@@ -260,7 +260,7 @@ impl Comparison {
                 job.completions,
                 counted(workload.job.failed, "failed pod")
             ),
-            kind @ (Kind::Deployment(_) | Kind::DaemonSet | _) => format!(
+            kind @ (Kind::Deployment(_) | Kind::DaemonSet) => format!(
                 "The {} wants {}, and lists {ready} as ready.",
                 kind.name(),
                 counted(workload.desired, "pod")

@@ -199,7 +199,6 @@ impl FactKind {
 }
 
 /// The kind of a fact, as far as it does not depend on other facts.
-#[expect(clippy::wildcard_enum_match_arm, reason = "`CallFailure` is not exhaustive")]
 pub(crate) fn kind_of(record: &FactRecord, objects: &ObjectIndex) -> FactKind {
     match &record.fact {
         Fact::Start => FactKind::Start,

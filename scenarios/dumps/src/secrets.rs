@@ -13,16 +13,15 @@ mod wrapped;
 
 use std::fmt;
 
+pub use scenarios::profile::DIGEST_START;
+
 pub use self::conceal::{Addresses, CONFIG, conceal};
 pub use self::masked::MaskedError;
 pub use self::places::{Kind, Place, visit_dump, visit_objects, visit_service};
 pub use self::proxies::is_readable_label;
 pub use self::readable::{may_be_shown, readable_name};
 pub use self::wrapped::is_wrapped_line;
-
 pub use crate::errors::HIDDEN;
-
-pub use scenarios::profile::DIGEST_START;
 
 /// A value that may be secret. It can be compared, but neither displayed nor serialized. Each of its methods but
 /// [`expose`](Secret::expose) returns only what may be printed of one kind of value.

@@ -29,6 +29,7 @@ use std::sync::Arc;
 
 use docker_api::ConfigSpec;
 pub use docker_commands::unknown::{History, relative};
+use docker_commands::unknown::{Reader, Side, Unknown, UnknownSetting};
 use dumps::Dump;
 use scenarios::deploy_of_objects;
 use sim_core::model::command::StackDeploy;
@@ -47,7 +48,6 @@ use crate::assumption::Assumption;
 use crate::dump::{name_predefined_networks, recognize, take_unknown};
 use crate::error::PlanError;
 use crate::words::key;
-use docker_commands::unknown::{Reader, Side, Unknown, UnknownSetting};
 
 /// How the files of a [`Question`] are read. By default, exactly as docker reads them.
 #[derive(Clone, Debug, Default)]

@@ -5,6 +5,7 @@ mod variables;
 
 use std::fmt::Write;
 
+use docker_commands::unknown::Missing;
 use dumps::Dump;
 use scenarios::budget::Meter;
 use scenarios::edit::yaml::{self, inline, scalar};
@@ -31,7 +32,6 @@ use crate::inputs::{Inputs, Prepared, Question, Target, required, shown};
 use crate::trial::exits::{WAIT_MAX, lifetime};
 use crate::trial::{End, Outcome, Runs, ServiceOutcome, TaskEnd};
 use crate::words::{cpus, memory};
-use docker_commands::unknown::Missing;
 
 /// Writes a scenario that deploys the files of a question. `paths` are their names beside the scenario. A file whose
 /// path is `-` is copied into the scenario.

@@ -198,7 +198,7 @@ impl<'a> Document<'a> {
         let (_, merged) = self.written_entry(map, MERGE_KEY)?;
         match self.form(merged) {
             Form::List(maps) => maps.iter().find_map(|map| self.get(*map, key)),
-            Form::Map(_) | Form::Alias(_) | Form::Scalar { .. } | _ => self.get(merged, key),
+            Form::Map(_) | Form::Alias(_) | Form::Scalar { .. } => self.get(merged, key),
         }
     }
 
@@ -216,7 +216,6 @@ impl<'a> Document<'a> {
             Form::Scalar { .. } | Form::Alias(_) => return Some(self.text[..head.end].trim_end().len()),
             Form::List(items) => items.iter().rev().find_map(|item| self.end(*item)),
             Form::Map(entries) => entries.last().and_then(|entry| self.entry_end(*entry)),
-            _ => return None,
         };
         if !self.is_flow(node) {
             return last;
@@ -243,7 +242,7 @@ impl<'a> Document<'a> {
             Form::Map(entries) => {
                 entries.last().is_some_and(|(_, value)| self.ends_with_block_scalar(*value))
             }
-            Form::Alias(_) | _ => false,
+            Form::Alias(_) => false,
         }
     }
 }

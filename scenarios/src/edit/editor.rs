@@ -370,7 +370,7 @@ impl<'a> Editor<'a> {
                 self.edit.copied.push(self.keys.clone());
                 New::Value(if source.contains('\n') { quoted(text) } else { source.to_owned() })
             }
-            Form::Alias(_) | _ => New::Value(source.to_owned()),
+            Form::Alias(_) => New::Value(source.to_owned()),
         }
     }
 

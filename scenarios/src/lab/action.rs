@@ -60,7 +60,6 @@ pub(super) struct DockerAction {
 
 /// What an action has begun.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Performed {
     /// The docker command that it has sent.
     pub command: Option<CommandId>,

@@ -77,10 +77,11 @@ fn with_retransmission(
     protocol: TransportProtocol,
 ) -> ClientNetwork {
     let kernel = word("retransmission schedule", KERNELS);
-    let mut network = ClientNetwork::default();
-    network.retransmission =
-        allowed(reader, text, "retransmission", only_tcp(protocol), kernel).unwrap_or_default();
-    network
+    ClientNetwork {
+        retransmission: allowed(reader, text, "retransmission", only_tcp(protocol), kernel)
+            .unwrap_or_default(),
+        ..ClientNetwork::default()
+    }
 }
 
 fn only_tcp(protocol: TransportProtocol) -> Option<&'static str> {

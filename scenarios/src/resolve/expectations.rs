@@ -11,7 +11,6 @@ mod words;
 use std::ops::RangeInclusive;
 
 use reports::analysis::sites::Site;
-pub(super) use words::task_name;
 
 use super::cluster::ResolvedCluster;
 use super::names::{self, PlaceNames};
@@ -25,6 +24,7 @@ use crate::expect::{
 };
 use crate::file::{self, ExpectationFile, NumberOrBounds, TextOrTable};
 use crate::yaml::Spanned;
+pub(super) use words::task_name;
 
 pub(super) fn resolve(
     reader: &mut Reader<'_>,

@@ -90,9 +90,7 @@ fn listed_route(reader: &mut Reader<'_>, file: &RouteFile) -> Option<FixedRoute>
 fn route(reader: &mut Reader<'_>, to: &YamlText) -> Option<FixedRoute> {
     let target = traffic::target(reader, to, None)?;
     require_tcp(reader, &target, &target.at);
-    let mut route = FixedRoute::default();
-    route.name = target.address;
-    route.port = target.port;
+    let route = FixedRoute { name: target.address, port: target.port, ..FixedRoute::default() };
     Some(route)
 }
 

@@ -102,10 +102,12 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
     /// All lines so far, and the host of the next one.
     #[must_use]
     pub fn session(&self) -> Arc<ShellSession> {
-        let mut session = ShellSession::default();
-        session.exchanges = self.player.exchanges.clone();
-        session.host = Some(self.player.shell.host());
-        session.container = self.player.shell.container();
+        let mut session = ShellSession {
+            exchanges: self.player.exchanges.clone(),
+            host: Some(self.player.shell.host()),
+            container: self.player.shell.container(),
+            ..ShellSession::default()
+        };
         self.player.withhold_hints(&mut session.exchanges);
         Arc::new(session)
     }

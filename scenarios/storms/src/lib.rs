@@ -89,7 +89,6 @@ pub struct StormOutcome {
 
 /// How a storm ended, and what was checked.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct StormReport {
     /// How it ended.
     pub outcome: StormOutcome,

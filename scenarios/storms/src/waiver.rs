@@ -3,7 +3,6 @@ use std::fmt;
 
 /// Why a storm is not checked in full.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Waiver {
     /// A manager that is demoted deletes its log. If it is promoted before the others have removed it, it returns as the
     /// same member, and votes as if it had never stored anything (spec control-plane 3.3).

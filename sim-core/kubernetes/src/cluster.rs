@@ -19,7 +19,6 @@ use crate::traffic::{Source, Tally, World};
 
 /// A finished run.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Outcome {
     /// All facts. The id of each is its index.
     pub facts: Vec<FactRecord>,

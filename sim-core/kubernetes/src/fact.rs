@@ -11,7 +11,6 @@ pub type FactRecord = Record<Fact>;
 
 /// Something that happened in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Fact {
     /// The run began.
     Start,
@@ -41,7 +40,6 @@ pub enum Fact {
 
 /// Why a step changed nothing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Refusal {
     /// No majority of the control plane is up and connected.
     NoControlPlane,
@@ -53,7 +51,6 @@ pub enum Refusal {
 
 /// How a zone treats its lost nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Brake {
     /// It taints one every 10 s.
     #[default]
@@ -68,7 +65,6 @@ pub enum Brake {
 
 /// What happened to a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum NodeEvent {
     /// It joined.
     Joined,
@@ -88,7 +84,6 @@ pub enum NodeEvent {
 
 /// What happened to a workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum WorkloadEvent {
     /// It was created or changed.
     Applied,
@@ -108,7 +103,6 @@ pub enum WorkloadEvent {
 
 /// The reason of the condition `Progressing`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Progress {
     /// The new set has been created.
     NewReplicaSetCreated,
@@ -122,7 +116,6 @@ pub enum Progress {
 
 /// What happened to a set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SetEvent {
     /// Its template became the current one, with this revision.
     Revision(u64),
@@ -134,7 +127,6 @@ pub enum SetEvent {
 
 /// What the API learned about a pod.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum PodEvent {
     /// It was created.
     Created,
@@ -162,7 +154,6 @@ pub enum PodEvent {
 
 /// The state of an endpoint.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Endpoint {
     /// Serving, and not terminating.
     Ready,
@@ -176,7 +167,6 @@ pub enum Endpoint {
 
 /// Why a pod is deleted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Deletion {
     /// Its controller no longer wants it.
     Unwanted,
@@ -192,7 +182,6 @@ pub enum Deletion {
 
 /// What happened to the container of a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ContainerEvent {
     /// Its image is being pulled.
     Pulling,
@@ -224,7 +213,6 @@ impl StateDigest for Fact {
 
 /// The counts of a set.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SetStatus {
     /// Pods that are not terminating and have not ended.
     pub active: u64,

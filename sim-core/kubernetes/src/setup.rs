@@ -6,10 +6,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use sim_core::kernel::{SimDuration, SimTime};
-
-use self::traffic::Traffic;
 pub use sim_core::model::setup::kubernetes::{Amount, Budget};
 
+use self::traffic::Traffic;
 pub use self::workload::{
     Exit, JobSpec, Kind, OnSignal, Port, Probes, Program, Requirement, Template, Workload,
 };
@@ -23,7 +22,6 @@ pub type Labels = BTreeMap<String, String>;
 
 /// Everything that a run depends on, except its seed and its end.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Setup {
     /// All machines. A [`NodeId`] is an index into them.
     pub nodes: Vec<NodeSpec>,
@@ -64,7 +62,6 @@ impl Default for Setup {
 
 /// What a node has, or what a pod requests.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Resources {
     /// Millicores.
     pub cpu: u64,
@@ -84,7 +81,6 @@ impl Resources {
 
 /// A machine.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct NodeSpec {
     /// Its name.
     pub name: String,
@@ -118,7 +114,6 @@ impl NodeSpec {
 
 /// One side of a cut.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Place {
     /// One machine.
     Node(NodeId),
@@ -130,7 +125,6 @@ pub enum Place {
 
 /// Something that comes from outside.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Action {
     /// A request to the API. It fails while the control plane does not work.
     Kubectl(Command),
@@ -158,7 +152,6 @@ pub enum Action {
 
 /// Which running container of a workload is killed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Victim {
     /// The container of the nth active pod, counted from 0 in order of creation.
     Nth(usize),
@@ -168,7 +161,6 @@ pub enum Victim {
 
 /// A command of kubectl. Workloads and pods are given by name.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Command {
     /// Creates or changes a workload. One of another kind, or a Job, is replaced.
     Apply(Arc<Workload>),

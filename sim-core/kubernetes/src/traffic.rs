@@ -15,7 +15,6 @@ use crate::store::{NodeId, PodId, Store};
 
 /// Why a request was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Loss {
     /// The node to which it was sent does not answer.
     EntryLost,
@@ -33,7 +32,6 @@ pub enum Loss {
 
 /// What became of the requests of one source.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Tally {
     /// How many were sent.
     pub sent: u64,

@@ -20,7 +20,6 @@ const NETWORK: NetworkId = NetworkId(0);
 
 /// The life of a task behind the proxy.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct GivenTask {
     /// From when the managers know it as running. None: never.
     pub runs_from: Option<SimTime>,
@@ -43,7 +42,6 @@ pub struct ProxyBench {
 
 /// What the proxy did.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct ProxyReplay {
     /// The tasks that it listed after each poll, by their place among the given ones.
     pub lists: Vec<Vec<usize>>,

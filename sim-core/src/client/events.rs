@@ -17,7 +17,6 @@ const SIGNALS: [&str; 31] = [
 
 /// An event of an engine.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct EngineEvent {
     /// When the engine reported it.
     pub time: SimTime,

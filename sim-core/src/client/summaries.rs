@@ -13,7 +13,6 @@ use crate::protocol::{ContainerListing, ContainerState};
 
 /// The container of a task.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TaskContainer {
     /// Its id of 64 hex digits.
     pub id: String,
@@ -81,7 +80,6 @@ pub fn has_terminal(spec: &ContainerSpec) -> bool {
 
 /// A network of the swarm, or one of the predefined networks of an engine.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct NetworkSummary {
     /// Its id.
     pub id: String,

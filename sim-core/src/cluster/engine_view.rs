@@ -39,7 +39,6 @@ pub struct EngineView<'a> {
 
 /// An engine's membership in a swarm, as `docker info` shows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Membership {
     /// `inactive`, `pending`, `active`, `error` or `locked`.
     pub state: &'static str,

@@ -7,8 +7,7 @@ mod raft;
 mod tables;
 mod volumes;
 
-pub use names::NamedAddress;
-pub use raft::RaftMember;
+use std::sync::Arc;
 
 use super::{LeaderAnswer, Power, SimulatedCluster};
 use crate::kernel::{SimDuration, SimTime, SortedMap};
@@ -30,7 +29,8 @@ use crate::protocol::{Effects, LogId};
 use crate::store::Store;
 use crate::traffic::{Flows, Tally};
 use crate::worker::expanded;
-use std::sync::Arc;
+pub use names::NamedAddress;
+pub use raft::RaftMember;
 
 /// A read-only view of a cluster.
 #[derive(Clone, Copy)]

@@ -6,7 +6,6 @@ use crate::model::{Fact, FactId, ObjectId, ServiceId, Subject, TaskId};
 
 /// What `Recorder::omit_repetitions` has left out.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Repetitions {
     pub(crate) tasks: BitSet,
     /// For a task that remains, how many of its successors in a row are left out.

@@ -16,6 +16,8 @@ mod stack;
 mod swarm;
 mod volume;
 
+use super::standalone::LocalCommand;
+use super::{ContainerAction, Labels, NetworkSpec};
 pub use apply::{ChangeError, scale};
 pub use change::{ListChange, SpecChange, UpdateConfigChange};
 pub use file::FileCommand;
@@ -26,9 +28,6 @@ pub use service::{ClientWait, NetworkReference, ServiceCommand, ServiceCreate};
 pub use stack::{ResolveImage, STACK_IMAGE_LABEL, STACK_LABEL, StackCommand, StackDeploy};
 pub use swarm::{Advertised, JoinToken, RemoteAddress, SwarmChange, SwarmCommand, SwarmUpdate, UnlockKey};
 pub use volume::VolumeCommand;
-
-use super::standalone::LocalCommand;
-use super::{ContainerAction, Labels, NetworkSpec};
 
 /// The words after `docker`.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -37,7 +37,6 @@ pub struct Journal {
 
 /// A timer of a control loop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Wait {
     /// What is waited for.
     pub kind: WaitKind,
@@ -70,7 +69,6 @@ pub enum WaitKind {
 
 /// A decision of the scheduler, with the nodes as it knew them.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PlacementDecision {
     /// When it was made.
     pub time: SimTime,
@@ -103,7 +101,6 @@ pub enum Verdict {
 
 /// A node at the moment of a decision.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct NodeStanding {
     /// The node, with its status and labels.
     pub node: Arc<Node>,

@@ -210,7 +210,6 @@ impl Node {
 
 /// A message that the dispatcher stores in the status of a node. SwarmKit keeps only its text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum NodeMessage {
     /// The heartbeats of its session stopped.
     HeartbeatFailure,
@@ -245,7 +244,6 @@ impl NodeMessage {
 
 /// Why a node's call to a manager failed. SwarmKit keeps only the text of the error: see [`CallFailure::of`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum CallFailure {
     /// The call timed out, or its connection was refused or reset.
     Unreachable,

@@ -28,6 +28,9 @@ mod traffic;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::initial_state::InitialState;
+use super::{ClusterSpec, HostId, IdMap, Sabotage, ZoneId};
+use crate::kernel::{Ppm, SimDuration, SimTime};
 pub(crate) use by_image::by_image;
 pub use data::{DataBehaviour, DataVersion, Reads, SecondWriter, runs_program};
 pub use existing::{ExistingObjects, ExistingService, ExistingTask};
@@ -48,10 +51,6 @@ pub use traffic::{
     Backoff, ClientBehaviour, ClientNetwork, EntryCheck, ErrorRate, Load, OnStop, Origin, ServerBehaviour,
     SlowStart, Spread, SynRetransmission, Traffic,
 };
-
-use super::initial_state::InitialState;
-use super::{ClusterSpec, HostId, IdMap, Sabotage, ZoneId};
-use crate::kernel::{Ppm, SimDuration, SimTime};
 
 /// Everything a run depends on, except its seed.
 ///

@@ -280,7 +280,6 @@ impl Task {
 /// The error of a task whose container exited with a code other than zero. SwarmKit keeps only its text, which
 /// `Display` writes and [`NonZeroExit::of`] reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct NonZeroExit {
     /// The exit code.
     pub code: i32,

@@ -26,7 +26,6 @@ const TASKS_MAX: usize = 20_000;
 
 /// All that was captured.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Capture {
     /// The managers.
     pub raft: RaftCapture,
@@ -56,7 +55,6 @@ pub enum HostCondition {
 
 /// A host at a moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct HostState {
     /// Whether it runs.
     pub condition: HostCondition,
@@ -72,7 +70,6 @@ pub struct HostState {
 
 /// The faults of one direction between two places.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LinkFaults {
     /// True if nothing passes.
     pub is_cut: bool,
@@ -90,7 +87,6 @@ pub struct LinkFaults {
 
 /// How a service is reached.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ServiceAccess {
     /// Its published ports and virtual addresses, once they are allocated.
     pub endpoint: Option<Arc<Endpoint>>,

@@ -8,7 +8,6 @@ use crate::model::{ProxyProblem, ServiceId, TaskId};
 
 /// A route that a proxy has, or that labels ask for in vain.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ListedRoute {
     /// The requests that it applies to: `shop.example.com /api*`. `*` stands for all, `?` for what is not simulated.
     pub rule: String,
@@ -22,7 +21,6 @@ pub struct ListedRoute {
 
 /// An address behind a proxy.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ListedUpstream {
     /// The task that had the address at the last poll. `None` for a virtual IP and a name.
     pub task: Option<TaskId>,

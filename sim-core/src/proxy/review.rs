@@ -25,7 +25,6 @@ pub struct Reviewer(Arc<dyn Proxy>);
 
 /// What the flags and variables of a proxy say.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ProxySettings {
     /// The first number of its version, if the tag shows it.
     pub major: Option<u32>,
@@ -51,7 +50,6 @@ pub struct ProxySettings {
 
 /// What the labels of one service ask of a proxy, whether or not it works.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Declared {
     /// The routes.
     pub routes: Vec<DeclaredRoute>,
@@ -67,7 +65,6 @@ pub struct Declared {
 
 /// The kind of labels that ask for a route.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum RouteKind {
     /// An HTTP router of Traefik, or a site of Caddy.
     Http,
@@ -79,7 +76,6 @@ pub enum RouteKind {
 
 /// A route that labels ask for. Names are in lower case.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct DeclaredRoute {
     /// The kind of its labels.
     pub kind: RouteKind,
@@ -110,7 +106,6 @@ pub struct DeclaredRoute {
 
 /// A port that labels send requests to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct DeclaredPort {
     /// The name by which routes refer to it.
     pub name: String,
@@ -122,7 +117,6 @@ pub struct DeclaredPort {
 
 /// A problem that a poll finds.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub struct Notice {
     /// The index of the service. None if it is about the proxy.
     pub service: Option<usize>,

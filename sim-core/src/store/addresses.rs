@@ -4,7 +4,6 @@ use crate::model::{Network, NetworkAttachment};
 
 /// The addresses of a network, and their holders.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct AddressUse {
     /// The addresses that can be given out: all but the gateway, and the first and the last one of each subnet.
     pub usable: u64,

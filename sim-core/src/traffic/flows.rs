@@ -9,7 +9,6 @@ const COUNTS_MAX: usize = 50_000;
 
 /// The way and the end of the last attempt of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub struct Flow {
     /// Its source.
     pub source: TrafficId,
@@ -37,7 +36,6 @@ pub struct Flow {
 
 /// The requests that have ended, of the latest seconds.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct Flows {
     /// The number of requests, by the second in which they were sent and their way.
     pub counts: SortedMap<(u64, Flow), u64>,

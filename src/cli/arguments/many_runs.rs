@@ -3,17 +3,15 @@ use std::ops::Range;
 use std::path::PathBuf;
 
 use clap::{Args, ValueHint};
-
-use super::ForceArgument;
-
-use super::ValuesArgument;
 use sim_core::kernel::SimTime;
 use sim_core::kernel::random::seed_range;
 use sweeps::Varied;
 use sweeps::serving::Replicas;
 
-use super::time;
-use super::{FailureArguments, Format, StackArguments, TiesArgument, job_count, limited_seeds, whole_number};
+use super::{
+    FailureArguments, ForceArgument, Format, StackArguments, TiesArgument, ValuesArgument, job_count,
+    limited_seeds, time, whole_number,
+};
 
 #[derive(Args, Debug)]
 #[command(mut_arg("mtbf", |mtbf| mtbf.conflicts_with_all(["storms", "shard", "merge"])))]

@@ -23,7 +23,6 @@ use crate::recordings::{self, RecordedLine, RecordingError};
 
 /// Settings of a comparison.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct KubernetesOptions {
     /// The first ten must all give what is certain. The others are tried until one gives what was chance.
     pub seeds: Range<u64>,

@@ -20,7 +20,6 @@ use crate::recordings::{self, RecordedLine, RecordingError};
 
 /// Options for the comparison of requests.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct MeshOptions {
     /// Seeds with which each run is replayed. Default: 40.
     pub seeds: Range<u64>,
@@ -34,7 +33,6 @@ impl Default for MeshOptions {
 
 /// The result of one recorded run.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct RunReport {
     /// Experiment and variant: `05-power-loss worker`.
     pub variant: String,
@@ -56,7 +54,6 @@ pub struct RunReport {
 
 /// The results of all runs.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct MeshReport {
     /// In the order of the recordings.
     pub runs: Vec<RunReport>,

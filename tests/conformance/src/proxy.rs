@@ -19,7 +19,6 @@ use crate::report::Report;
 
 /// The results of all recordings.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct ProxyReport {
     /// The runs of commands on a single engine, and the dumps.
     pub stacks: Vec<StackRun>,

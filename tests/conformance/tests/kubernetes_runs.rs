@@ -33,8 +33,7 @@ fn differences(id: &str, changes: &[(&str, &str)]) -> String {
         line = line.replace(from, to);
     }
     let name = std::thread::current().name().unwrap().replace("::", "-");
-    let mut options = KubernetesOptions::default();
-    options.seeds = 0..30;
+    let options = KubernetesOptions { seeds: 0..30 };
     let report = run(&[folder(&name, &[("changed.jsonl", line)])], &options).unwrap();
     assert!(!report.passed(), "{id}: {changes:?}");
     let prefix = format!("differs: {id}: ");

@@ -20,8 +20,7 @@ fn compared(case: &str, runs: &[Value]) -> Result<MeshReport, RecordingError> {
     let file = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("mesh-{case}.jsonl"));
     let lines: Vec<String> = runs.iter().map(Value::to_string).collect();
     fs::write(&file, lines.join("\n")).expect("the folder for temporary files can be written");
-    let mut options = MeshOptions::default();
-    options.seeds = 0..8;
+    let options = MeshOptions { seeds: 0..8 };
     run(&[file], &options)
 }
 

@@ -401,10 +401,12 @@ impl<Extra: Clone + Default> SessionState<Extra> {
         let of_scripts = cluster.simulation().view().setup().shell.iter().flat_map(|shell| &shell.exchanges);
         let exchanges =
             of_scripts.filter(|line| line.ended <= cluster.now()).chain(self.transcript().exchanges());
-        let mut session = ShellSession::default();
-        session.exchanges = exchanges.cloned().collect();
-        session.host = Some(self.shell().host());
-        session.container = self.shell().container();
+        let mut session = ShellSession {
+            exchanges: exchanges.cloned().collect(),
+            host: Some(self.shell().host()),
+            container: self.shell().container(),
+            ..ShellSession::default()
+        };
         session.exchanges.sort_indirect_by_key(|exchange| exchange.at);
         session
     }

@@ -40,6 +40,8 @@ pub mod year;
 
 use dumps::Dump;
 use dumps::engine::LocalEngine;
+use from_stack::error::PlanError;
+use from_stack::trial::in_parallel;
 use scenarios::budget::Meter;
 use scenarios::known_images::ImagesFile;
 use scenarios::sites::SiteList;
@@ -56,8 +58,6 @@ pub(crate) use self::single_node::SingleNode;
 use self::trial::Outcome;
 use crate::findings::Level;
 use crate::findings::accept::Acceptance;
-use from_stack::error::PlanError;
-use from_stack::trial::in_parallel;
 
 /// The cluster that is audited.
 #[derive(Clone, Copy)]

@@ -24,6 +24,7 @@ use dumps::engine::LocalEngine;
 use dumps::objects::node_names;
 use dumps::pasted::Pasted;
 use dumps::secrets::MaskedError;
+use from_stack::trial::in_parallel;
 use scenarios::budget::Meter;
 use sim_core::kernel::SortIndirect;
 use sim_core::model::command::STACK_LABEL;
@@ -31,9 +32,7 @@ use sim_core::model::obstacle::ObstacleKind;
 
 use self::case::Case;
 pub use self::diagnoses::page;
-
 use crate::findings::Level;
-use from_stack::trial::in_parallel;
 
 /// The most rows whose repairs are tried.
 const TRIED_ROWS_MAX: usize = 20;

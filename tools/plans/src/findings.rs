@@ -22,10 +22,12 @@ pub(crate) mod versions;
 pub(crate) mod weight;
 mod witness;
 
-pub use reports::document::Level;
 use std::cmp::Reverse;
 
+use from_stack::trial::{NodeReason, RequestLoss, Runs, ServiceOutcome, ServicePlan, full_name};
+use from_stack::words::{full_list, grouped};
 use reports::analysis::profile::Withheld;
+pub use reports::document::Level;
 use sim_core::kernel::{SimDuration, SortIndirect, SortedSet};
 use stacks::{Location, Stack};
 
@@ -35,8 +37,6 @@ pub(crate) use self::advice::{in_words, summarize_settings};
 pub(crate) use self::failing::Failing;
 use self::kinds::KINDS;
 pub(crate) use self::witness::{Proof, Witness};
-use from_stack::trial::{NodeReason, RequestLoss, Runs, ServiceOutcome, ServicePlan, full_name};
-use from_stack::words::{full_list, grouped};
 
 /// Something that an operator should know.
 #[derive(Clone, Debug)]

@@ -11,6 +11,13 @@ mod without_runs;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use from_stack::assumption::Assumption;
+use from_stack::error::PlanError;
+use from_stack::inputs::assumed::NodeSize;
+use from_stack::inputs::{Basis, Inputs, Prepared, Question, Target};
+use from_stack::trial::exits::fails_unseen;
+use from_stack::trial::{Action, Outcome, Runs, ServicePlan, Trial, full_name, what_if};
+use from_stack::words::{distinct, key, list, plain, span};
 use scenarios::budget::{Meter, Share};
 use scenarios::health_checks;
 use scenarios::known_images::{self, ImagesFile};
@@ -26,13 +33,6 @@ use crate::doctor::Diagnosis;
 use crate::findings::accept::{Acceptance, Accepted};
 use crate::findings::kinds::refused;
 use crate::findings::{self, Evidence, Finding, baseline, reach, unchanged, weight};
-use from_stack::assumption::Assumption;
-use from_stack::error::PlanError;
-use from_stack::inputs::assumed::NodeSize;
-use from_stack::inputs::{Basis, Inputs, Prepared, Question, Target};
-use from_stack::trial::exits::fails_unseen;
-use from_stack::trial::{Action, Outcome, Runs, ServicePlan, Trial, full_name, what_if};
-use from_stack::words::{distinct, key, list, plain, span};
 
 /// The largest number of runs.
 const RUNS_MAX: u64 = 20;

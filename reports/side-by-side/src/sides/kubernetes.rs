@@ -213,7 +213,7 @@ impl Reader<'_> {
             Fact::Container(_, event) => {
                 !matches!(event, ContainerEvent::Serves(_) | ContainerEvent::Stopped)
             }
-            Fact::Start | Fact::Step(_) | Fact::Set(..) | _ => false,
+            Fact::Start | Fact::Step(_) | Fact::Set(..) => false,
         }
     }
 

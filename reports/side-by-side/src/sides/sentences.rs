@@ -22,7 +22,7 @@ pub(super) fn reason_of(loss: Loss) -> &'static str {
         Loss::NotListening => ": their pod does not listen",
         Loss::Timeout => ": their pod does not answer",
         // The lines about the node say it.
-        Loss::NodeLost | _ => "",
+        Loss::NodeLost => "",
     }
 }
 
@@ -45,7 +45,7 @@ impl<'a> Narrator<'a> {
                 let why = match refusal {
                     Refusal::NoControlPlane => "the control plane has no majority",
                     Refusal::NoHistory => "there is no earlier revision",
-                    Refusal::NotFound | _ => "what it names does not exist",
+                    Refusal::NotFound => "what it names does not exist",
                 };
                 Some(Sentence::new("a command", Verb("fails", "fail"), format!(": {why}")))
             }
@@ -65,7 +65,7 @@ impl<'a> Narrator<'a> {
                         format!(" slowed to one node in 100 s: 55 % or more of {nodes} are lost")
                     }
                     Brake::AllLost => " on hold: all nodes are lost".to_owned(),
-                    Brake::Released | _ => " allowed again".to_owned(),
+                    Brake::Released => " allowed again".to_owned(),
                 };
                 Some(Sentence::new("tainting", IS, rest))
             }
@@ -74,7 +74,7 @@ impl<'a> Narrator<'a> {
             Fact::Set(set, event) => self.set(*set, *event, record.time),
             Fact::Pod(pod, event) => self.pod(*pod, event),
             Fact::Container(pod, event) => self.container(*pod, *event),
-            Fact::Start | Fact::Step(_) | _ => None,
+            Fact::Start | Fact::Step(_) => None,
         }
     }
 
@@ -135,7 +135,7 @@ impl<'a> Narrator<'a> {
             }
             NodeEvent::Drained => " drained".to_owned(),
             NodeEvent::Deleted => " deleted".to_owned(),
-            NodeEvent::Joined | NodeEvent::Changed | _ => return None,
+            NodeEvent::Joined | NodeEvent::Changed => return None,
         };
         Some(Sentence::new(&store[id].spec.name, IS, rest))
     }
@@ -189,7 +189,7 @@ impl<'a> Narrator<'a> {
                 let subject = format!("the ReplicaSet of {} with {}", spec.name, store[set].template.image);
                 Some(Sentence::new(subject, IS, format!(" scaled to {size}")))
             }
-            SetEvent::Status(_) | _ => None,
+            SetEvent::Status(_) => None,
         }
     }
 
@@ -219,7 +219,7 @@ impl<'a> Narrator<'a> {
             }
             PodEvent::Deleting(_) => (IS, " deleted".to_owned()),
             PodEvent::Gone => (IS, " gone".to_owned()),
-            PodEvent::Running | PodEvent::Restarted(_) | PodEvent::Endpoint(_) | _ => return None,
+            PodEvent::Running | PodEvent::Restarted(_) | PodEvent::Endpoint(_) => return None,
         };
         Some(Sentence::new(store.pod_name(pod), verb, rest))
     }
@@ -236,7 +236,7 @@ impl<'a> Narrator<'a> {
             ContainerEvent::BackOff(_) => {
                 (IS, " in CrashLoopBackOff: restarts wait 10 s, doubling up to 300 s".to_owned())
             }
-            ContainerEvent::Serves(_) | ContainerEvent::Stopped | _ => return None,
+            ContainerEvent::Serves(_) | ContainerEvent::Stopped => return None,
         };
         Some(Sentence::new(self.outcome.store.pod_name(pod), verb, rest))
     }

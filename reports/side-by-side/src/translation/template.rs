@@ -183,7 +183,7 @@ impl Translator<'_> {
         program.on_signal = match self.swarm.on_stop_of(&container.image) {
             OnStop::Die => OnSignal::Dies,
             OnStop::Finish => OnSignal::Finishes,
-            OnStop::KeepServing | _ => OnSignal::KeepsServing,
+            OnStop::KeepServing => OnSignal::KeepsServing,
         };
         program.exit = self.earliest_exit(task, profile);
         program

@@ -48,7 +48,6 @@ objects! {
     }
 
     /// The further parts of the body of `POST /containers/create` that affect the container, and of a request for an exec.
-    #[doc(hidden)]
     struct ContainerBehaviour {
         /// True if standard input stays open.
         "OpenStdin" open_stdin: bool,
@@ -67,7 +66,6 @@ objects! {
     }
 
     /// The further parts of `HostConfig`, in the body of `POST /containers/create`, that affect the container.
-    #[doc(hidden)]
     struct HostBehaviour {
         /// Mounts as `SOURCE:TARGET`.
         "Binds" binds: Vec<String>,
@@ -90,7 +88,6 @@ objects! {
     }
 
     /// When an engine starts a container again.
-    #[doc(hidden)]
     struct ContainerRestartPolicy {
         /// `no`, `always`, `unless-stopped` or `on-failure`.
         "Name" name: String,

@@ -134,10 +134,11 @@ fn service(words: &[&str], body: &str) -> Result<Box<ServiceCreate>, String> {
             mount.options.add_empty_block(block);
         }
     }
-    let mut blocks = ContainerBlocks::default();
-    blocks.dns = sent_task.container_spec.dns_config.is_some();
-    blocks.privileges = sent_task.container_spec.privileges.is_some();
-    blocks.selinux_context = container.privileges.selinux_context.is_some();
+    let blocks = ContainerBlocks {
+        dns: sent_task.container_spec.dns_config.is_some(),
+        privileges: sent_task.container_spec.privileges.is_some(),
+        selinux_context: container.privileges.selinux_context.is_some(),
+    };
     create.spec.keep_form(blocks);
     if words.contains(&"--with-registry-auth") {
         create.send_credentials();

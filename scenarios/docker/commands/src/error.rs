@@ -3,7 +3,6 @@ use std::fmt;
 
 /// An error in a command line.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct CommandError {
     /// What is wrong.
     pub problem: CommandProblem,

@@ -3,7 +3,6 @@
 
 /// Something that is not simulated.
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct NotSimulated {
     /// The keys and flags with which people ask for it.
     pub words: &'static [&'static str],

@@ -8,11 +8,10 @@ mod short;
 
 use std::collections::BTreeMap;
 
-pub(crate) use kinds::{Bytes, Environment, Extensions, External, Keyed, Pairs, Ulimit};
-pub(crate) use part::{Part, Reader};
-
 use crate::Nanoseconds;
 use crate::value::{Key, Node, Path, Value};
+pub(crate) use kinds::{Bytes, Environment, Extensions, External, Keyed, Pairs, Ulimit};
+pub(crate) use part::{Part, Reader};
 
 /// Defines groups of keys. `join` names a function for groups that merge in their own way.
 macro_rules! groups {

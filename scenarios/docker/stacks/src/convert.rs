@@ -4,10 +4,11 @@ mod service;
 
 use std::collections::BTreeSet;
 
+use docker_api::{ConfigSpec, Driver, Ipam, IpamPool, NetworkSpec, Pairs, SecretSpec, ServiceSpec};
+
 use crate::client::{Client, FileError};
 use crate::compose::{Compose, FileObject, Service};
 use crate::error::ErrorKind;
-use docker_api::{ConfigSpec, Driver, Ipam, IpamPool, NetworkSpec, Pairs, SecretSpec, ServiceSpec};
 
 /// The label that tells to which stack an object belongs.
 pub const STACK_LABEL: &str = "com.docker.stack.namespace";

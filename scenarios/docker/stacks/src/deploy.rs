@@ -1,7 +1,7 @@
 //! The requests of `docker stack deploy` and `docker stack rm`, in the order of the client and with its messages.
 use std::collections::{BTreeMap, BTreeSet};
 
-use docker_api::Version;
+use docker_api::{ConfigSpec, NetworkSpec, Pairs, SecretSpec, ServiceSpec, Version};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
@@ -9,7 +9,6 @@ use crate::client::Client;
 use crate::convert::{Converter, IMAGE_LABEL, Problem, STACK_LABEL};
 use crate::error::{ErrorKind, StackError};
 use crate::stack::Stack;
-use docker_api::{ConfigSpec, NetworkSpec, Pairs, SecretSpec, ServiceSpec};
 
 /// The objects that a manager has already, as the Docker Engine API lists them.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]

@@ -18,7 +18,6 @@ pub struct StackError {
 
 /// An error in a stack file, with what programs need to know about its message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct DetailedError {
     /// The error.
     pub error: StackError,
@@ -64,7 +63,6 @@ impl From<&str> for Help {
 
 /// What the message of an error means or contains.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ErrorDetail {
     /// The input is above a limit of this program, which says nothing about docker.
     Limit(Exceeded),

@@ -9,7 +9,6 @@ const MIB: u64 = 1 << 20;
 
 /// The maximum of a size or a count.
 #[derive(Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Limit {
     /// What is limited, as it follows "the maximum": `number of hosts`.
     pub what: &'static str,
@@ -222,7 +221,6 @@ impl Budget {
 
 /// Input is above a limit. Prints as `the maximum number of hosts is 65534`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Exceeded {
     /// The limit.
     pub limit: &'static Limit,

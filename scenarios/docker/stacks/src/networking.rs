@@ -3,7 +3,6 @@ use crate::Stack;
 
 /// The settings of a service that work with Compose and have no effect in a swarm.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct IgnoredNetworking {
     /// The ports that are to open on one address of the host only.
     pub bound_ports: Vec<BoundPort>,
@@ -19,7 +18,6 @@ pub struct IgnoredNetworking {
 
 /// A port with an address of the host: `127.0.0.1:9000:9000`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct BoundPort {
     /// The address.
     pub address: String,

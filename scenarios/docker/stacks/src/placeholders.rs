@@ -12,7 +12,6 @@ pub trait Placeholders {
 }
 
 /// Where a value stands in the files of a stack.
-#[non_exhaustive]
 pub struct Place<'a> {
     /// The keys that lead to it, with `[]` for an item of a list.
     pub keys: &'a [String],

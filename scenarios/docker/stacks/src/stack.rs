@@ -1,6 +1,7 @@
 //! The files of a stack, and the objects that they describe.
 use std::collections::BTreeMap;
 
+use docker_api::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
 use serde::{Deserialize, Serialize};
 
 use crate::client::Client;
@@ -12,7 +13,6 @@ use crate::placeholders::Placeholders;
 use crate::source::Position;
 use crate::value::{Node, Sources, Value};
 use crate::{image, preprocessed, printer};
-use docker_api::{ConfigSpec, NetworkSpec, SecretSpec, ServiceSpec};
 
 /// The files of a stack, read and merged.
 #[derive(Debug)]

@@ -6,7 +6,6 @@ use crate::yaml::parser::{self, Content};
 
 /// A node of the syntax tree. Others refer to it by its index.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Written {
     /// The bytes from its anchor or tag to the end of its first token: all of a scalar or an alias, the opening bracket of a
     /// flow collection, and nothing of a block map. A missing value has an empty range at the next token.
@@ -17,7 +16,6 @@ pub struct Written {
 
 /// The kind and content of a node.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum Form {
     /// A single value.
     Scalar {

@@ -8,7 +8,6 @@ use crate::go::{bytes_per, nanos_per};
 
 /// Why docker rejects a quantity. It prints as docker's message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ParseError {
     /// What is wrong.
     pub kind: ParseErrorKind,
@@ -17,7 +16,6 @@ pub struct ParseError {
 
 /// What is wrong with a quantity.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ParseErrorKind {
     /// It is not a number.
     Syntax,

@@ -11,13 +11,12 @@ mod wording;
 use std::collections::{BTreeMap, BTreeSet};
 
 use self::parser::{Content, Written};
+pub(crate) use self::scalar::is_text;
 use crate::error::{ErrorKind, Help};
 use crate::go;
 use crate::limits::{self, Budget, Exceeded};
 use crate::source::{Fault, Position};
 use crate::value::{Entries, Key, Node, Value};
-
-pub(crate) use self::scalar::is_text;
 
 /// The deepest nesting, with aliases expanded.
 const DEPTH_MAX: usize = limits::YAML_DEPTH.max as usize;

@@ -1,4 +1,5 @@
 //! Finds the values of stack files among the digests of a dump.
+use docker_commands::unknown::Unknown;
 use dumps::Dump;
 use dumps::secrets::{CONFIG, Place, Secret, readable_name, visit_dump, visit_objects, visit_service};
 use sim_core::kernel::{SortedMap, SortedSet};
@@ -8,7 +9,6 @@ use super::digest::{self, Digests, KEY_VARIABLE};
 use crate::assumption::Assumption;
 use crate::error::PlanError;
 use crate::words::{key, list, plain};
-use docker_commands::unknown::Unknown;
 
 /// The most salts in the files of a dump. Each call of `swarm-sim dump` has one.
 const SALTS_MAX: usize = 16;

@@ -4,6 +4,7 @@ mod equipment;
 mod nodes;
 mod proxy;
 
+use docker_commands::unknown::Unknown;
 use scenarios::known_images;
 pub use scenarios::sites::is_assumed_proxy as is_proxy;
 use sim_core::kernel::SortedMap;
@@ -17,7 +18,6 @@ pub use self::nodes::{added, as_simulated, eligible, is_assumed, wanted};
 pub use self::proxy::{proxy, proxy_name};
 use super::stated::StatedCluster;
 use crate::assumption::Assumption;
-use docker_commands::unknown::Unknown;
 
 /// True if a constraint asks for a value of which it is not known whether a node has it.
 pub fn is_open(constraint: &Constraint, stated: &StatedCluster, unknown: &Unknown) -> bool {

@@ -1,4 +1,5 @@
 //! The configuration files of a service whose text is known, and the hosts in them. They are searched, not parsed.
+use docker_commands::unknown::Unknown;
 use scenarios::sites::calls::addresses;
 use sim_core::kernel::SortedSet;
 use sim_core::model::FileKind;
@@ -6,7 +7,6 @@ use sim_core::model::command::{ServiceCreate, StackDeploy};
 
 use super::nearby::NearbyFiles;
 use crate::words::key;
-use docker_commands::unknown::Unknown;
 
 /// A config, a mounted file, or the example of a missing env file.
 pub struct ConfigFile<'a> {

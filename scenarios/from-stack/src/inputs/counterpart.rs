@@ -1,6 +1,7 @@
 //! Takes what is unknown on one side of a change from the other side, so that it does not look changed.
 
 use docker_api::{ConfigSpec, ServiceSpec};
+use docker_commands::unknown::{Missing, Unknown, UnknownSetting};
 use dumps::Dump;
 use serde_json::{Map, Value, json};
 use sim_core::kernel::{SortIndirect, SortedMap};
@@ -12,7 +13,6 @@ use super::Draft;
 use crate::assumption::Assumption;
 use crate::inputs::assumed::provide_objects;
 use crate::words::{key, list};
-use docker_commands::unknown::{Missing, Unknown, UnknownSetting};
 
 /// The keys that tell the items of a list of objects apart.
 const IDENTITIES: [&str; 3] = ["Target", "SecretName", "ConfigName"];

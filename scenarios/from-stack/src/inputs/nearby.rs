@@ -1,6 +1,7 @@
 //! Files beside a stack that docker does not read, but that show which hosts its services connect to.
 use std::path::Path;
 
+use docker_commands::unknown::{Missing, Unknown};
 use dumps::secrets::Secret;
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::StackDeploy;
@@ -9,7 +10,6 @@ use stacks::Client;
 use stacks::paths::local_path_of_mount;
 
 use super::relative;
-use docker_commands::unknown::{Missing, Unknown};
 
 /// The endings of mounted files that are read.
 const CONFIG_ENDINGS: [&str; 9] =

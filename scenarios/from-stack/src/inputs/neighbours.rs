@@ -1,4 +1,5 @@
 //! The other stacks that are planned together with one, and so are taken to share its cluster.
+use docker_commands::unknown::Unknown;
 use dumps::Dump;
 use sim_core::kernel::SortedMap;
 use sim_core::model::PortConfig;
@@ -10,7 +11,6 @@ use super::read_stack;
 use super::stated::StatedCluster;
 use crate::inputs::assumed::polling_kind;
 use crate::words::key;
-use docker_commands::unknown::Unknown;
 
 /// The parts of a stack that affect others on the same cluster.
 #[derive(Clone, Debug)]

@@ -1,10 +1,10 @@
 //! What a command needs to know about a stack before it is deployed: its stated name, its services and their images.
+use docker_commands::unknown::Side;
 use sim_core::kernel::SortedSet;
 use stacks::{Client, Stack, StackFile};
 
 use super::reader::reader;
 use super::{Inputs, stated};
-use docker_commands::unknown::Side;
 
 /// The name under `x-swarm-sim`. None if there is no valid one, or docker refuses the files.
 #[must_use]

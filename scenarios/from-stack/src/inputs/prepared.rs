@@ -3,6 +3,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::SystemTime;
 
+use docker_commands::unknown::Unknown;
 use dumps::Dump;
 use scenarios::known_images;
 use scenarios::profile::{Profiles, keeps_data};
@@ -24,7 +25,6 @@ use super::releases::Releases;
 use super::stated::StatedCluster;
 use super::{Assumptions, Gaps, Neighbour, SourceView, assumed, checks};
 use crate::words::Names;
-use docker_commands::unknown::Unknown;
 
 /// Everything that is needed to try the deployment.
 #[derive(Clone)]

@@ -1,12 +1,12 @@
 //! Reads the files of one stack outside a plan, and compares the refusals of two versions.
 use std::sync::Arc;
 
+use docker_commands::unknown::{OldSide, ReadOptions, Reader, Side, Unknown};
 use scenarios::{deploy_of_objects, stack_deploy};
 use sim_core::model::command::StackDeploy;
 use stacks::{Client, ErrorKind, Objects, Stack, StackError, StackFile};
 
 use super::Inputs;
-use docker_commands::unknown::{OldSide, ReadOptions, Reader, Side, Unknown};
 
 /// A reader of the new and the old files. `is_deployed` says that the files run already.
 pub(super) fn reader<'a>(

@@ -1,9 +1,9 @@
 //! Files that docker refuses: errors without secrets.
+use docker_commands::unknown::Reader;
 use stacks::{Client, DetailedError, StackError, StackFile};
 
 use crate::error::PlanError;
 use crate::words::plain;
-use docker_commands::unknown::Reader;
 
 /// How many lines of docker's message a finding has.
 const LINES_MAX: usize = 4;

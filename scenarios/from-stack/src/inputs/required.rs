@@ -1,12 +1,11 @@
 //! Lets known images exit that lack a variable to create their data, where it is certain that they have none.
+use docker_commands::unknown::Unknown;
 use scenarios::known_images;
 use serde_json::{Map, Value};
 use sim_core::model::command::{STACK_LABEL, StackDeploy};
 use sim_core::model::setup::DataBehaviour;
 use sim_core::model::setup::by_image::image_key;
 use sim_core::model::{ServiceSpec, Setup, Storage};
-
-use docker_commands::unknown::Unknown;
 
 /// The data of a service's image with the variables that it requires. None unless the service certainly lacks them.
 pub fn lacking(setup: &Setup, spec: &ServiceSpec, unknown: &Unknown) -> Option<DataBehaviour> {

@@ -1,11 +1,11 @@
 //! What a plan says about unknown values.
+use docker_commands::unknown::{Missing, Unknown, UnknownSetting};
 use reports::counted;
 use sim_core::kernel::SortedSet;
 use stacks::Objects;
 
 use crate::assumption::Assumption;
 use crate::words::{key, list, plain};
-use docker_commands::unknown::{Missing, Unknown, UnknownSetting};
 
 /// The code of the assumption that lists all that is unknown.
 pub const UNKNOWN: &str = "unknown";

@@ -1,4 +1,5 @@
 //! Reads what stack files say about their sites: `depends_on`, configuration files, and the corrections under `x-swarm-sim`.
+use docker_commands::unknown::Unknown;
 use scenarios::sites::calls::Call;
 use scenarios::sites::{SiteHints, SiteModel, Source, Way};
 use scenarios::suggest;
@@ -15,7 +16,6 @@ use crate::assumption::Assumption;
 use crate::error::PlanError;
 use crate::specs::runs_once;
 use crate::words::{key, list, plain};
-use docker_commands::unknown::Unknown;
 
 /// Adds the hints of a stack. Fails if a correction has the wrong shape, or names no service of the stack.
 pub fn add_hints(

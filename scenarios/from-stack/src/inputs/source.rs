@@ -1,6 +1,7 @@
 //! What stack files say about their services beyond the specs, for the rules about settings.
 use std::sync::Arc;
 
+use docker_commands::unknown::{Unknown, UnknownSetting};
 use sim_core::model::ServiceSpec;
 use sim_core::model::command::{ServiceCreate, StackDeploy};
 use stacks::{Location, Stack};
@@ -9,7 +10,6 @@ use super::ReadStack;
 use super::config_files::{self, ConfigFile};
 use super::nearby::NearbyFiles;
 use crate::words::{belongs, key};
-use docker_commands::unknown::{Unknown, UnknownSetting};
 
 /// The files of a stack that was read on its own.
 #[derive(Clone)]

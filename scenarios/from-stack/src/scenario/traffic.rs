@@ -1,6 +1,7 @@
 //! Writes the sites of a first deployment, and a traffic source for each of their ports and routes.
 use std::fmt::Write;
 
+use docker_commands::unknown::Unknown;
 use reports::formats::sites::site_entry;
 use scenarios::edit::yaml::{self, scalar};
 use scenarios::sites::{Port, Site, Source, label_proxy};
@@ -15,7 +16,6 @@ use crate::inputs::assumed::{eligible, is_proxy};
 use crate::specs::existing;
 use crate::trial::Outcome;
 use crate::words::key;
-use docker_commands::unknown::Unknown;
 
 /// How long users send requests after the deployment.
 pub(super) const TRAFFIC_SECONDS: u64 = 30;

@@ -1,6 +1,7 @@
 //! Decides which variables a saved scenario may have: those whose values a dump would show, such as the tag of an image.
 use std::collections::BTreeMap;
 
+use docker_commands::unknown::{Missing, Unknown};
 use serde_json::json;
 use stacks::{Client, StackFile};
 
@@ -8,7 +9,6 @@ use crate::inputs::outline::searchable_text;
 use crate::inputs::read_stack;
 use crate::inputs::shareable::Concealer;
 use crate::inputs::stated::StatedCluster;
-use docker_commands::unknown::{Missing, Unknown};
 
 /// The variables that the files of a stack name and its client has.
 #[derive(Clone, Debug, Default)]

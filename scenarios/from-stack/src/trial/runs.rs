@@ -1,10 +1,11 @@
 //! The runs of a deployment, with several seeds.
 use std::sync::Arc;
 
+use scenarios::budget::Meter;
+
 use super::start::StartCache;
 use super::{Outcome, ServiceOutcome, Trial, in_parallel};
 use crate::inputs::Prepared;
-use scenarios::budget::Meter;
 
 /// The runs of a deployment.
 pub struct Runs<'a> {

@@ -1,7 +1,6 @@
 //! Faults and traffic, written as in scenario files.
-use shell::MISUSE;
-
 use serde_json::Value;
+use shell::MISUSE;
 use sim_core::kernel::SortedSet;
 use sim_core::model::{Fault, HostId, TrafficId};
 

@@ -1,7 +1,7 @@
 //! Which hosts there are, and on which one the shell is.
-use shell::{evaluate, in_subshell};
 use std::net::{IpAddr, Ipv4Addr};
 
+use shell::{evaluate, in_subshell};
 use sim_core::model::HostId;
 use sim_core::model::setup::{HostSetup, Start};
 use sim_core::run::HostState;

@@ -6,7 +6,6 @@ use crate::ids::NodeId;
 
 /// A source of requests.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Traffic {
     /// The name of the workload for which the requests are meant.
     pub service: String,
@@ -45,7 +44,6 @@ impl Traffic {
 
 /// Where requests come from.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub enum Origin {
     /// From outside to these nodes in turn, perhaps through a load balancer that checks them.
     Outside(Vec<NodeId>, Option<EntryCheck>),

@@ -11,7 +11,6 @@ use crate::ids::NodeId;
 
 /// A Deployment, DaemonSet or Job, with its Service and its disruption budget.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Workload {
     /// Its name.
     pub name: String,
@@ -59,7 +58,6 @@ impl Workload {
 
 /// The kind of a workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Kind {
     /// A Deployment with this many replicas.
     Deployment(u64),
@@ -83,7 +81,6 @@ impl Kind {
 
 /// The settings of a Job.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct JobSpec {
     /// `completions`.
     pub completions: u64,
@@ -105,7 +102,6 @@ impl JobSpec {
 
 /// A port of a node that leads to one of a container.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Port {
     /// On the node.
     pub outside: u16,
@@ -123,7 +119,6 @@ impl Port {
 
 /// A term of a required node affinity.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Requirement {
     label: String,
     values: Vec<String>,
@@ -146,7 +141,6 @@ impl Requirement {
 
 /// A pod template. Equal templates share a ReplicaSet.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Template {
     /// The image.
     pub image: String,
@@ -216,7 +210,6 @@ impl Template {
 
 /// Three probes that ask the same question. Periods and thresholds are at least 1 ns and 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Probes {
     /// The period of the startup probe. Default 10 s.
     pub startup_period: SimDuration,
@@ -237,7 +230,6 @@ impl Default for Probes {
 
 /// How the program of a container behaves. Its ages count from the start of its process.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Program {
     /// How long a pull takes, if the node lacks the image.
     pub pull: Option<SimDuration>,
@@ -288,7 +280,6 @@ impl Program {
 
 /// The end of a process that was not asked to stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Exit {
     /// The exit code.
     pub code: u8,
@@ -308,7 +299,6 @@ impl Exit {
 
 /// What a program does between SIGTERM and its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum OnSignal {
     /// It serves as before.
     KeepsServing,

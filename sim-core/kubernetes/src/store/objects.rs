@@ -11,7 +11,6 @@ use crate::setup::{NodeSpec, Template, Workload};
 
 /// A node.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Node {
     /// Its machine.
     pub spec: Arc<NodeSpec>,
@@ -57,7 +56,6 @@ impl Requested {
 
 /// A workload with its status.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct WorkloadObject {
     /// What the user wants.
     pub spec: Arc<Workload>,
@@ -83,7 +81,6 @@ pub struct WorkloadObject {
 
 /// The status of a Job.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct JobStatus {
     /// Pods that have succeeded.
     pub succeeded: u64,
@@ -99,7 +96,6 @@ pub struct JobStatus {
 
 /// The pods of one template: a ReplicaSet, a revision of a DaemonSet, or a Job.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct PodSet {
     /// Its owner.
     pub workload: WorkloadId,
@@ -129,7 +125,6 @@ pub struct PodSet {
 
 /// The phase of a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub enum Phase {
     /// Its container has never started.
     Pending,
@@ -143,7 +138,6 @@ pub enum Phase {
 
 /// A pod.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct Pod {
     /// Its set.
     pub set: SetId,

@@ -6,7 +6,6 @@ use crate::model::{HostId, Network, Subnet};
 
 /// A network as it was when it had got its subnets.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct AllocatedNetwork {
     /// When it was created.
     pub created: SimTime,

@@ -18,7 +18,6 @@ const DAY: u64 = 86_400;
 
 /// How time series are recorded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SeriesOptions {
     pub(crate) step: SimDuration,
     pub(crate) has_all_tasks: bool,
@@ -26,7 +25,6 @@ pub struct SeriesOptions {
 
 /// Why a step cannot be used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum StepError {
     /// It is zero, or has a fraction of a second. Requests are counted by the second.
     NotWholeSeconds,

@@ -9,7 +9,6 @@ use crate::model::image::ImageReference;
 
 /// The data of an image's program. The default is an image about whose data nothing is known.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct DataBehaviour {
     /// The folders in the container where the program keeps its data.
     pub paths: Vec<String>,
@@ -133,7 +132,6 @@ pub enum SecondWriter {
 
 /// The versions whose data a program can read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Reads {
     /// Data of any version.
     Any,

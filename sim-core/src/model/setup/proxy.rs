@@ -4,7 +4,6 @@ use crate::kernel::{SimDuration, SimTime};
 
 /// A kind of reverse proxy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ProxyKind {
     /// Traefik 2 or 3, which polls the labels and tasks of services.
     Traefik,
@@ -42,7 +41,6 @@ impl ProxyKind {
 /// The proxy in an image. The settings stand for its configuration file, which is not read. They take precedence over the
 /// arguments, variables and labels of services.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ProxySetup {
     /// Which program it is.
     pub kind: ProxyKind,
@@ -86,7 +84,6 @@ impl ProxySetup {
 
 /// A route in the configuration of a proxy.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct FixedRoute {
     /// The host name that requests must ask for, in lower case. Default: any.
     pub host: Option<String>,
@@ -100,7 +97,6 @@ pub struct FixedRoute {
 
 /// What the requests of a source ask a proxy for.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RequestUrl {
     /// The host name, in lower case. Empty if clients use an address.
     pub host: String,

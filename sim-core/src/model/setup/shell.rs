@@ -7,7 +7,6 @@ use crate::model::{HostId, TaskId};
 
 /// The session of the lab shell in a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ShellSession {
     /// The lines in order, each with its result.
     pub exchanges: Vec<Exchange>,
@@ -21,7 +20,6 @@ pub struct ShellSession {
 
 /// The scripts of a scenario, all that was read for them, and which parts of the set-up they have added.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ScriptSource {
     /// The seed with which the scripts were played.
     pub seed: u64,
@@ -45,7 +43,6 @@ pub struct ScriptSource {
 
 /// One line of the shell, or several that belong together, and its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Exchange {
     /// When it was entered.
     pub at: SimTime,
@@ -69,7 +66,6 @@ pub struct Exchange {
 
 /// A piece of a terminal's output.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Printed {
     /// Standard output.
     Out(String),
@@ -81,7 +77,6 @@ pub enum Printed {
 
 /// A request of `curl`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SentRequest {
     /// The host to which it was sent, or from which a container sent it.
     pub entry: HostId,

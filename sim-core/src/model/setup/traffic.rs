@@ -117,7 +117,6 @@ impl Default for ClientBehaviour {
 
 /// The addresses, ports, kernel and backoff of the clients of a source.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ClientNetwork {
     /// Number of source addresses of external clients, as the nodes see them: 1 behind a proxy. Default: so many that
     /// the ICMP rate limit never applies. Clients inside the swarm always have the address of their task.
@@ -136,7 +135,6 @@ pub struct ClientNetwork {
 
 /// Exponential backoff: the pause before a retry doubles with each failed attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Backoff {
     /// The pause before the first retry.
     pub initial: SimDuration,
@@ -162,7 +160,6 @@ impl Backoff {
 
 /// The share of requests that the program of an image answers with an error, after it has worked on them as usual.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ErrorRate {
     /// The share on all hosts that `on` does not list.
     pub usual: Ppm,
@@ -183,7 +180,6 @@ impl ErrorRate {
 
 /// When the kernel of a client retransmits the first packet of a TCP connection.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum SynRetransmission {
     /// After 1, 3, 7, 15 seconds and so on, as Linux 6.1 does.
     #[default]
@@ -205,7 +201,6 @@ impl SynRetransmission {
 
 /// What a program does with its connections between the stop signal and its end.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum OnStop {
     /// It serves as before.
     #[default]

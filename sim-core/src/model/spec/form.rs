@@ -24,7 +24,6 @@ pub(super) const NAMES: [&str; 7] =
 
 /// The blocks that a container's spec has. One with content is always present.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ContainerBlocks {
     /// `DNSConfig`.
     pub dns: bool,
@@ -36,7 +35,6 @@ pub struct ContainerBlocks {
 
 /// A block of a mount that can be present although it is empty.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum MountBlock {
     /// `VolumeOptions`.
     Volume,

@@ -8,7 +8,6 @@ use crate::model::command::STACK_LABEL;
 /// The options in [`ContainerSpec::other`]. Texts that mean the same, such as an absent `tty` and `false`, give equal
 /// values.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ContainerOptions {
     /// `--init`; none for the default of the engine.
     pub init: Option<bool>,
@@ -50,7 +49,6 @@ pub struct ContainerOptions {
 
 /// A limit of `--ulimit`.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Ulimit {
     /// The resource, such as `nofile`.
     pub name: String,
@@ -62,7 +60,6 @@ pub struct Ulimit {
 
 /// The seccomp and AppArmor profiles of a container. Empty texts stand for absent values.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SecurityProfiles {
     /// `default`, `unconfined` or `custom`.
     pub seccomp_mode: String,

@@ -22,7 +22,6 @@ const REGULAR: SimDuration = SimDuration::from_millis(2);
 
 /// All that was captured of Raft.
 #[derive(Clone, Debug, Default)]
-#[non_exhaustive]
 pub struct RaftCapture {
     /// The managers whose process runs.
     pub managers: Timeline<HostId, ManagerState>,
@@ -42,7 +41,6 @@ pub struct RaftCapture {
 
 /// The place of an entry in a log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "these are Raft's names")]
 pub struct Position {
     pub index: u64,
@@ -51,7 +49,6 @@ pub struct Position {
 
 /// A running manager, from its own point of view.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct ManagerState {
     /// Its role.
     pub role: RaftRole,
@@ -69,7 +66,6 @@ pub struct ManagerState {
 
 /// How far the log of a host reaches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct LogState {
     /// The number of the log's history.
     pub log: u32,
@@ -85,7 +81,6 @@ pub struct LogState {
 
 /// An entry, whether it was committed or not.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct LogEntry {
     /// When a log first had it.
     pub at: SimTime,
@@ -115,7 +110,6 @@ pub enum EntryContent {
 /// A message between two managers. Heartbeats are kept only if they tell the receiver something new, or come from a
 /// leader that has been replaced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 #[expect(missing_docs, reason = "most fields explain themselves")]
 pub struct RaftMessage {
     pub sent: SimTime,
@@ -173,7 +167,6 @@ pub enum Fate {
 /// The timer of a manager: the election timeout, or the next quorum check of a leader. It was set, and then set again at
 /// regular intervals, each time to fire that much later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct TimerRun {
     /// The host of the manager.
     pub host: HostId,

@@ -3,8 +3,6 @@ mod managers;
 mod script;
 mod words;
 
-pub(super) use script::run;
-
 use std::collections::VecDeque;
 use std::fmt::Write as _;
 use std::sync::Arc;
@@ -20,6 +18,7 @@ use crate::protocol::{
     CallError, CallId, Component, Effects, Event, Generations, RpcMessage, SessionId, Timer,
 };
 use crate::worker::{Agent, AgentAtStart, AgentConfig, AgentStreams};
+pub(super) use script::run;
 
 /// The host of the agent.
 pub(super) const HERE: HostId = HostId(9);

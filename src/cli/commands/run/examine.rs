@@ -7,15 +7,14 @@ use scenarios::runner::RunOutcome;
 use scenarios::ties::{Scope, TieCheck, TieEffects};
 use scenarios::{Scenario, ScenarioOptions};
 
+use super::load::Loaded;
+use super::print::{print_story_early, shows_whole_report, writes_json};
 use crate::arguments::RunArguments;
 use crate::commands::{end_of_comparison, simulate, stack_for_both};
 use crate::failure::CliError;
 use crate::source::ScenarioSource;
 use crate::ties::{self, Wanted};
 use crate::{advice, progress};
-
-use super::load::Loaded;
-use super::print::{print_story_early, shows_whole_report, writes_json};
 
 /// What further runs have shown about a run.
 pub(super) struct Examined {

@@ -4,17 +4,16 @@ use std::path::PathBuf;
 use reports::ScenarioInfo;
 use scenarios::{NoSuchTask, Scenario, library};
 use sim_core::metrics::time_series::SeriesOptions;
+use sim_core::model::ExplainRequest;
 
 use super::folder::ReportFolder;
+use super::short;
 use crate::arguments::RunArguments;
 use crate::commands::{check_duration, describe};
 use crate::failure::CliError;
 use crate::files::{Output, check_distinct, check_output_file};
 use crate::output;
 use crate::source::ScenarioSource;
-
-use super::short;
-use sim_core::model::ExplainRequest;
 
 /// A scenario that is ready to run, with what the flags ask of it.
 pub(super) struct Loaded {

@@ -9,18 +9,17 @@ use reports::{PlacementExplanation, Run, perfetto_json, phrases, say};
 use scenarios::reporting::{answer_input, finished_run};
 use scenarios::runner::RunOutcome;
 
-use super::folder::ReportFolder;
+use super::examine::Examined;
+use super::folder::{self, ReportFolder};
+use super::load::{Loaded, outputs};
+use super::simulate::Simulated;
+use super::{report, short};
 use crate::arguments::{Format, RunArguments};
 use crate::commands::expectations;
 use crate::failure::CliError;
 use crate::files::{Output, Transaction, is_standard_output};
 use crate::output;
 use crate::progress::{self, Steps};
-
-use super::examine::Examined;
-use super::load::{Loaded, outputs};
-use super::simulate::Simulated;
-use super::{folder, report, short};
 
 /// Adds the remaining outputs to `files`, commits them, and prints the result.
 pub(super) fn print(

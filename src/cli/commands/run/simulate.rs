@@ -12,14 +12,13 @@ use sim_core::model::FactRecord;
 use sim_core::record::Keep;
 use sim_core::{Simulation, View};
 
+use super::load::Loaded;
+use super::print::writes_json;
 use crate::arguments::RunArguments;
 use crate::failure::CliError;
 use crate::files::{NewFile, Output, Transaction};
 use crate::progress::RunBar;
 use crate::{controllers, secrets};
-
-use super::load::Loaded;
-use super::print::writes_json;
 
 /// A finished run, with what was collected during it.
 pub(super) struct Simulated {

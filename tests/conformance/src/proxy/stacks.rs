@@ -20,7 +20,6 @@ use crate::recordings::{self, RecordedLine, RecordingError};
 
 /// The result of one recorded run.
 #[derive(Clone, Debug)]
-#[non_exhaustive]
 pub struct StackRun {
     /// Its case.
     pub case: String,
@@ -32,7 +31,6 @@ pub struct StackRun {
 
 /// Whether the simulation gives the recorded result of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum StepVerdict {
     /// The simulation agrees with the recording.
     Agrees,

@@ -1,4 +1,5 @@
 //! Advice on the nodes, the managers and the heartbeat of a swarm.
+use scenarios::profile::keeps_data;
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{DockerCommand, NodeChange, NodeCommand, NodeReference, SwarmCommand};
 use sim_core::model::{Availability, ClusterSpec};
@@ -8,7 +9,6 @@ use crate::change::Change;
 use crate::draft::timeline::{MARGIN, When};
 use crate::draft::{Draft, commands_mut, whole_seconds};
 use crate::evidence::NodeLabel;
-use scenarios::profile::keeps_data;
 
 /// A longer heartbeat period would leave the tasks of a dead node unreplaced for over three minutes.
 const HEARTBEAT_MAX_SECONDS: u64 = 60;

@@ -1,6 +1,7 @@
 //! Advice on where the tasks of a service run.
 use std::sync::Arc;
 
+use scenarios::profile::keeps_data;
 use sim_core::model::command::SpecChange;
 use sim_core::model::{ServiceSpec, Setup};
 
@@ -8,7 +9,6 @@ use super::{DataRisk, NO_TASK, Rule};
 use crate::change::{Change, ServiceOption};
 use crate::draft::Draft;
 use crate::draft::timeline::{MARGIN, When};
-use scenarios::profile::keeps_data;
 
 const MIB: u64 = 1 << 20;
 

@@ -262,7 +262,7 @@ fn shorter_poll(draft: &mut Draft, settings: Vec<Setting>) -> Option<Change> {
     let what = match proxy.setup.kind {
         ProxyKind::Traefik => "a poll every 2 s (refreshSeconds)",
         ProxyKind::Caddy => "a poll every 2 s (--polling-interval)",
-        ProxyKind::Nginx | ProxyKind::HaProxy | _ => "a resolver that looks up the name every 2 s",
+        ProxyKind::Nginx | ProxyKind::HaProxy => "a resolver that looks up the name every 2 s",
     };
     Some(proxy.edit(draft, settings, what))
 }
@@ -281,7 +281,7 @@ fn proxy_retries(draft: &mut Draft) -> Option<Change> {
     let what = match proxy.setup.kind {
         ProxyKind::Traefik => "a retry middleware with 4 attempts and a dialTimeout of 250ms",
         ProxyKind::Caddy => "lb_retries 3 and dial_timeout 250ms",
-        ProxyKind::Nginx | ProxyKind::HaProxy | _ => "3 retries and 250 ms to connect",
+        ProxyKind::Nginx | ProxyKind::HaProxy => "3 retries and 250 ms to connect",
     };
     Some(proxy.edit(draft, Vec::new(), what))
 }

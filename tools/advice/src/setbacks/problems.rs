@@ -4,9 +4,11 @@ use std::ops::Range;
 
 use reports::analysis::anomalies::Anomaly;
 use reports::analysis::data::fates_of_data;
+use reports::analysis::data_notes::{data_notes, is_harm};
 use reports::analysis::profile::Role;
 use reports::analysis::roles::Roles;
 use reports::analysis::setbacks::{Setback, SetbackKind, has_exited_cleanly, lacks_nodes, token_expiry};
+use scenarios::profile::keeps_data;
 use scenarios::runner::RunOutcome;
 use sim_core::invariants::Exception;
 use sim_core::kernel::{SimDuration, SortIndirect, SortedMap};
@@ -22,8 +24,6 @@ use sim_core::{Recording, View};
 
 use super::{Target, anomalies};
 use crate::repairs::{AnomalyProblem, HostProblem, Problem};
-use reports::analysis::data_notes::{data_notes, is_harm};
-use scenarios::profile::keeps_data;
 
 /// The most setbacks of a run that get repairs.
 const TARGETS_MAX: usize = 24;

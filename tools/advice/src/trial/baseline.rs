@@ -4,6 +4,7 @@ use std::ops::Range;
 use std::sync::OnceLock;
 
 use reports::analysis::blame::series_for_further_runs;
+use reports::analysis::data_notes::{data_notes, is_harm};
 use reports::analysis::losses::depends_on_polls;
 use reports::{LossCounts, Run, ScenarioInfo};
 use scenarios::Scenario;
@@ -24,7 +25,6 @@ use sim_core::traffic::Tally;
 
 use super::POLL_SHIFTS;
 use crate::draft::Placement;
-use reports::analysis::data_notes::{data_notes, is_harm};
 
 /// How much more unavailable time a trial may have by chance, beside a tenth of that of the first run.
 const UNAVAILABLE_TOLERANCE: SimDuration = SimDuration::from_secs(5);

@@ -1,11 +1,11 @@
 //! The risks that the stack files and the command line accept.
+use from_stack::error::PlanError;
+use from_stack::inputs::ReadStack;
+use from_stack::words::{key, list, plain};
 use sim_core::kernel::SortedSet;
 
 use crate::findings::accept::{Acceptance, Accepted};
 use crate::findings::risks;
-use from_stack::error::PlanError;
-use from_stack::inputs::ReadStack;
-use from_stack::words::{key, list, plain};
 
 /// What is accepted in all stacks of an audit. Services have their full names.
 #[derive(Clone, Debug, Default)]

@@ -1,4 +1,7 @@
 //! What does not work although nothing has happened.
+use from_stack::specs::existing;
+use from_stack::trial::exits::unseen_kill;
+use from_stack::words::{Names, grouped, plain};
 use reports::plural;
 use serde_json::json;
 use sim_core::kernel::{SortIndirect, SortedSet};
@@ -13,9 +16,6 @@ use crate::doctor::{Diagnosis, Repair, Topic};
 use crate::findings::causes::{UNHEALTHY, of_unseen_kill};
 use crate::findings::{Finding, Level, risks};
 use crate::fixes::untried_repair;
-use from_stack::specs::existing;
-use from_stack::trial::exits::unseen_kill;
-use from_stack::words::{Names, grouped, plain};
 
 const REFUSED: &str = "refused";
 

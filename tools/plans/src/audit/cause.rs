@@ -1,6 +1,7 @@
 //! Reads from the record of a trial why a service has suffered, and maps that to the codes of risks.
 use std::ops::Range;
 
+use from_stack::trial::{Cause as RequestCause, FailureBatch, causes_by_frequency};
 use sim_core::kernel::SortIndirect;
 use sim_core::metrics::obstacles::{Breakdown, Gap, ObstacleTime, UpdateReaction};
 use sim_core::model::obstacle::{Obstacle, ObstacleKind};
@@ -11,7 +12,6 @@ use super::harm::{Case, Harm, Length, Proof};
 use super::model::{Model, Service};
 use super::trial::Outcome;
 use crate::findings::risks;
-use from_stack::trial::{Cause as RequestCause, FailureBatch, causes_by_frequency};
 
 /// Why a service suffers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

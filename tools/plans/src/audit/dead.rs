@@ -1,8 +1,12 @@
 //! The services that should run and have no task in the simulation, each with what its tasks say.
 use std::sync::Arc;
 
+use from_stack::specs::{end_of_loop, restart_delay};
+use from_stack::trial::exits::{
+    Fate, WAIT_MAX, fates, is_slow_loop, lifetime, memory_kill, time_to_fill_host,
+};
+use from_stack::trial::rejected_nodes;
 use scenarios::Cluster;
-
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::model::{ServiceId, Setup, TaskState};
 use sim_core::record::Keep;
@@ -10,11 +14,6 @@ use sim_core::record::restart_loops::{LOOP_LENGTH_MIN, RestartLoop};
 use trials::start_cluster;
 
 use crate::findings::causes;
-use from_stack::specs::{end_of_loop, restart_delay};
-use from_stack::trial::exits::{
-    Fate, WAIT_MAX, fates, is_slow_loop, lifetime, memory_kill, time_to_fill_host,
-};
-use from_stack::trial::rejected_nodes;
 
 /// How long services with tasks that end are watched, besides the rounds of a loop.
 const EXTRA_OBSERVATION_TIME: SimDuration = SimDuration::from_secs(60);

@@ -1,4 +1,5 @@
 //! What an audit lets happen to a cluster.
+use from_stack::words::grouped;
 use scenarios::budget::Share;
 use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
 use sim_core::model::image::ImageReference;
@@ -8,7 +9,6 @@ use trials::Action;
 
 use super::model::{Host, Model, Service};
 use super::trial::RATE;
-use from_stack::words::grouped;
 
 /// For about so long, users send requests in all trials of one host together.
 const SECONDS_PER_HOST: u64 = 300;

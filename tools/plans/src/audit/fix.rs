@@ -1,5 +1,8 @@
 //! Tries the remedy of a row: against the events of the row, and against all that can harm the data of its services.
 use advice::search::{Measurement, Verdict, confirm};
+use from_stack::specs::has_effective_check;
+use from_stack::trial::in_parallel;
+use from_stack::words::grouped;
 use reports::analysis::impact::Impact;
 use scenarios::cluster::secs;
 use scenarios::shell::quote;
@@ -17,9 +20,6 @@ use super::room::Shortage;
 use super::rows::{Family, Row};
 use super::trial::{self, Outcome};
 use crate::fixes::Fixer;
-use from_stack::specs::has_effective_check;
-use from_stack::trial::in_parallel;
-use from_stack::words::grouped;
 
 /// A remedy that has helped.
 #[derive(Clone, Default)]

@@ -1,6 +1,7 @@
 //! The loss of the leader, for the services that may have a task there although the assumed cluster has none.
 //!
 //! These trials add no rows. They give the rows of a lost node their worst case, and name the services that a lost quorum stops.
+use from_stack::trial::in_parallel;
 use scenarios::known_images::ImagesFile;
 use sim_core::kernel::SortedSet;
 
@@ -10,7 +11,6 @@ use super::model::{Model, Site};
 use super::placement::Placement;
 use super::rows::{Family, Row};
 use super::{Trials, trial};
-use from_stack::trial::in_parallel;
 
 /// The most placements that are tried. One is enough unless reservations or host ports keep services apart.
 const PLACEMENTS_MAX: usize = 8;

@@ -1,6 +1,12 @@
 //! The cluster when it has settled, and what an audit knows about its hosts, services and users.
 use std::sync::Arc;
 
+use from_stack::error::PlanError;
+use from_stack::inputs::{NODES_WITH_REQUESTS, checks, data_nodes};
+use from_stack::specs::existing;
+use from_stack::trial::eligible_nodes;
+use from_stack::trial::exits::has_ended_unhealthy;
+use from_stack::words::Names;
 use reports::progress::{self, Unit};
 use scenarios::Cluster;
 use scenarios::cluster::secs;
@@ -24,12 +30,6 @@ use super::site::sites;
 use super::start::{Input, Start};
 use super::{sharing, trial};
 use crate::findings::{Finding, reach};
-use from_stack::error::PlanError;
-use from_stack::inputs::{NODES_WITH_REQUESTS, checks, data_nodes};
-use from_stack::specs::existing;
-use from_stack::trial::eligible_nodes;
-use from_stack::trial::exits::has_ended_unhealthy;
-use from_stack::words::Names;
 
 /// The settled cluster from which all trials fork, with its hosts, services and sites.
 pub(super) struct Model {

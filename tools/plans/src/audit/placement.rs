@@ -8,6 +8,9 @@
 use std::sync::Arc;
 
 use docker_api::Task;
+use from_stack::inputs::assumed::dump::running_task;
+use from_stack::specs::check_never_passes;
+use from_stack::trial::{DeployingNodeTrial, Refusal, deploy_all};
 use scenarios::Cluster;
 use scenarios::cluster::Harness;
 use sim_core::kernel::{SortedMap, SortedSet};
@@ -15,10 +18,6 @@ use sim_core::model::command::StackDeploy;
 use sim_core::model::{HostId, Service, ServiceMode, Setup, TaskState};
 use sim_core::policy::{NodeView, PlacementPolicy, Rank, TaskView};
 use sim_core::record::Keep;
-
-use from_stack::inputs::assumed::dump::running_task;
-use from_stack::specs::check_never_passes;
-use from_stack::trial::{DeployingNodeTrial, Refusal, deploy_all};
 
 /// Deploys the stacks of an audit again and again, with different services on the leader.
 #[derive(Clone)]

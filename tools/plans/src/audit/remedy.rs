@@ -4,6 +4,8 @@
 //! obstacles no setting removes, or protect its data.
 use advice::rules::named::{HEALTH_CHECK, ROLL_BACK_ON_FAILURE, SECOND_REPLICA, START_FIRST};
 use advice::{DataRisk, Rule, ServiceOption, SettingValue};
+use from_stack::specs::{asks_for_role, has_effective_check};
+use from_stack::trial::Cause as RequestCause;
 use reports::analysis::profile::Danger;
 use scenarios::shell::quote;
 use scenarios::sites::has_socket;
@@ -16,8 +18,6 @@ use super::harm::{Case, Cause};
 use super::model::{Model, Service};
 use super::repair_settings::RepairSetting;
 use crate::fixes::{Circumstances, Fixer, KnownCheck};
-use from_stack::specs::{asks_for_role, has_effective_check};
-use from_stack::trial::Cause as RequestCause;
 
 /// The flags that keep an old and a new task from running at once.
 const STOP_FIRST: &str = "--update-order stop-first --rollback-order stop-first";

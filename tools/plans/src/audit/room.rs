@@ -1,4 +1,6 @@
 //! Finds the services whose next task has no node: as the cluster is, and after a fix that takes up room.
+use from_stack::specs::starts_first;
+use from_stack::trial::in_parallel;
 use scenarios::Cluster;
 use sim_core::kernel::SortedSet;
 use sim_core::model::TaskState;
@@ -12,8 +14,6 @@ use super::harm::{self, Case, Harm, Length};
 use super::model::Model;
 use super::remedy::Change;
 use super::trial::{self, Outcome};
-use from_stack::specs::starts_first;
-use from_stack::trial::in_parallel;
 
 /// The lack of room on nodes that a fix causes. None of it happens without the fix.
 #[derive(Clone, Default)]

@@ -1,6 +1,7 @@
 //! Merges cases with one cause into rows, tries a remedy for each, and ranks them.
 use std::cmp::Reverse;
 
+use from_stack::trial::in_parallel;
 use scenarios::budget::Meter;
 use scenarios::profile::Data;
 use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
@@ -17,7 +18,6 @@ use super::{Inherent, Trials};
 use crate::findings::Level;
 use crate::findings::inherent::Outage;
 use crate::fixes::Fixer;
-use from_stack::trial::in_parallel;
 
 /// The most seconds of downtime for which a release that is rolled back is only a note.
 const QUICK_ROLLBACK: u64 = 30;

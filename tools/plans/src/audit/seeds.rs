@@ -5,6 +5,7 @@
 use std::cmp::Reverse;
 use std::sync::{Arc, OnceLock};
 
+use from_stack::trial::in_parallel;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::setup::Ties;
 use sim_core::model::{Setup, TaskState};
@@ -18,7 +19,6 @@ use super::harm::{self, Case, Harm};
 use super::model::Model;
 use super::rows::{self, Family, Row, family};
 use super::trial::{self, Outcome};
-use from_stack::trial::in_parallel;
 
 /// The number of seeds of a repeated event, including that of its first trial.
 const SEEDS: u64 = 3;

@@ -3,12 +3,11 @@ use std::sync::Arc;
 
 use advice::DataRisk;
 use advice::safety::{Situation, withheld};
+use from_stack::specs::{restart_policy, starts_first};
 use reports::analysis::profile::Withheld;
 use scenarios::profile::{Data, Profile};
 use sim_core::kernel::SimDuration;
 use sim_core::model::{FailureAction, PublishMode, RestartCondition, ServiceId, ServiceMode, ServiceSpec};
-
-use from_stack::specs::{restart_policy, starts_first};
 
 /// Failures that are closer together than this are a crash loop. A longer `window` also adds up separate incidents.
 const WINDOW_OF_INCIDENTS: SimDuration = SimDuration::from_secs(86_400);

@@ -1,4 +1,5 @@
 //! Which risks of an assumed cluster the same stacks do not have on a single node.
+use from_stack::inputs::stated::ClusterFlags;
 use scenarios::budget::Meter;
 use sim_core::kernel::SortedSet;
 use sim_core::model::ServiceMode;
@@ -6,7 +7,6 @@ use sim_core::model::ServiceMode;
 use super::model::{Model, Service};
 use super::{Audit, AuditOptions, AuditTarget, Risk, Trials, events, model_of, rows};
 use crate::findings::risks;
-use from_stack::inputs::stated::ClusterFlags;
 
 /// The result of the same events on a single node.
 #[derive(Clone, Debug)]

@@ -1,11 +1,11 @@
 //! The requests that an audit sends to the entrances of its sites.
+use from_stack::trial::Cause;
 use scenarios::sites::SiteModel;
 use sim_core::kernel::SortedSet;
 use sim_core::model::PublishMode;
 use sim_core::model::setup::RequestUrl;
 
 use crate::findings::Finding;
-use from_stack::trial::Cause;
 
 /// A host name behind a proxy, or a published port.
 #[derive(Clone)]

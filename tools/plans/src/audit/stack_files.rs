@@ -2,16 +2,6 @@
 use std::sync::Arc;
 
 use docker_api::Service;
-use scenarios::known_images;
-use scenarios::profile::Statements;
-use scenarios::sites::SiteHints;
-use sim_core::kernel::{SimTime, SortedSet};
-use sim_core::model::command::StackDeploy;
-use sim_core::model::{FileSpec, ServiceSpec, Setup};
-
-use super::placement::Placer;
-use super::start::Input;
-use super::{AuditOptions, AuditedStack};
 use docker_commands::unknown::Unknown;
 use from_stack::error::PlanError;
 use from_stack::inputs::assumed::dump::{add_proxies, complete, network, proxy_images};
@@ -23,6 +13,16 @@ use from_stack::inputs::sites::add_hints;
 use from_stack::inputs::stated::{self, ClusterFlags, StatedCluster};
 use from_stack::inputs::{Assumptions, NAME_MAX, ReadStack, StackSource, checks, read_stack, required};
 use from_stack::words::key;
+use scenarios::known_images;
+use scenarios::profile::Statements;
+use scenarios::sites::SiteHints;
+use sim_core::kernel::{SimTime, SortedSet};
+use sim_core::model::command::StackDeploy;
+use sim_core::model::{FileSpec, ServiceSpec, Setup};
+
+use super::placement::Placer;
+use super::start::Input;
+use super::{AuditOptions, AuditedStack};
 
 /// The cluster after the stacks have been deployed in their order. A stack that docker refuses is left out, unless no
 /// other one remains.

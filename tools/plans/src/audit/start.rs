@@ -3,8 +3,18 @@
 use std::sync::Arc;
 
 use docker_api as api;
+use docker_commands::unknown::Unknown;
 use dumps::engine::LocalEngine;
 use dumps::{Dump, Values};
+use from_stack::error::PlanError;
+use from_stack::inputs::assumed::{eligible, is_open};
+use from_stack::inputs::local::LocalParts;
+use from_stack::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
+use from_stack::inputs::stated::StatedCluster;
+use from_stack::inputs::{Assumptions, StackSource, checks, required};
+use from_stack::specs::{
+    existing, has_cluster_volume, has_effective_check, replicas, starts_first, time_of_exit,
+};
 use scenarios::budget::Meter;
 use scenarios::edit::yaml;
 use scenarios::known_images::{self, ImagesFile};
@@ -24,16 +34,6 @@ use super::placement::Placer;
 use crate::doctor::{Checkup, Diagnosis, Topic};
 use crate::findings::Level;
 use crate::findings::accept::Acceptance;
-use docker_commands::unknown::Unknown;
-use from_stack::error::PlanError;
-use from_stack::inputs::assumed::{eligible, is_open};
-use from_stack::inputs::local::LocalParts;
-use from_stack::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
-use from_stack::inputs::stated::StatedCluster;
-use from_stack::inputs::{Assumptions, StackSource, checks, required};
-use from_stack::specs::{
-    existing, has_cluster_volume, has_effective_check, replicas, starts_first, time_of_exit,
-};
 
 /// When the program of a broken release exits, unless a health check that always passes would not have run by then.
 const EARLY_EXIT: SimDuration = SimDuration::from_secs(1);

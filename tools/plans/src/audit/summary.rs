@@ -2,6 +2,7 @@
 mod caveats;
 
 use dumps::objects::node_names;
+use from_stack::words::{Names, list, plain, span, spans};
 use reports::{counted, plural};
 use sim_core::kernel::{SimDuration, SortedMap, SortedSet};
 use sim_core::metrics::obstacles::UpdateOutcome;
@@ -18,7 +19,6 @@ use super::trial::{self, Outcome};
 use super::wording::{self, Wording};
 use super::{Audit, Risk, RiskCase, RiskFix, Trials, scenario};
 use crate::findings::Level;
-use from_stack::words::{Names, list, plain, span, spans};
 
 /// The seconds that gossip needs to spread the addresses of new tasks, unless a node misses them.
 const GOSSIP_TIME: u64 = 10;

@@ -1,4 +1,5 @@
 //! Tries the fixes of all rows together, so that an audit of the fixed cluster takes none of them back.
+use from_stack::trial::in_parallel;
 use sim_core::kernel::{SortIndirect, SortedMap};
 
 use super::events::Event;
@@ -10,7 +11,6 @@ use super::room::Shortage;
 use super::rows::Row;
 use super::{Trials, trial};
 use crate::findings::Level;
-use from_stack::trial::in_parallel;
 
 /// Adds the fixes that only help after others, and withdraws those that conflict with the fixes of more urgent rows. `baseline` has
 /// all cases without any fix. Returns the number of trials.

@@ -1,6 +1,8 @@
 //! One event on a fork of the cluster, with users, until the cluster has settled.
 use std::ops::Range;
 
+use from_stack::specs::has_effective_check;
+use from_stack::trial::{Cause, FailureBatch, causes_by_frequency, failures};
 use scenarios::Cluster;
 use scenarios::budget::work;
 use scenarios::cluster::{millis, secs};
@@ -16,8 +18,6 @@ use trials::{Action, Base, FINAL_WINDOW, Impact, LONG_PATIENCE, PATIENCE, Trial,
 
 use super::events::{Event, Kind};
 use super::model::Model;
-use from_stack::specs::has_effective_check;
-use from_stack::trial::{Cause, FailureBatch, causes_by_frequency, failures};
 
 /// Requests per second to each site.
 pub(super) const RATE: u64 = 2;

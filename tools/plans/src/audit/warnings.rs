@@ -2,6 +2,8 @@
 //! that wander.
 use std::cell::OnceCell;
 
+use from_stack::trial::DeployingNodeTrial;
+use from_stack::words::{grouped, list, plain};
 use sim_core::kernel::SortedSet;
 use sim_core::model::ServiceMode;
 
@@ -13,8 +15,6 @@ use super::{Risk, RiskCase, scenario};
 use crate::findings::kinds::separate_stores;
 use crate::findings::risks::HOST_PORT_MOVES;
 use crate::findings::{Finding, Level};
-use from_stack::trial::DeployingNodeTrial;
-use from_stack::words::{grouped, list, plain};
 
 /// One risk for each kind of warning, and the number of trials for them. What is accepted has a risk of its own.
 pub(super) fn risks(model: &Model, rows: &[Row]) -> (Vec<Risk>, usize) {

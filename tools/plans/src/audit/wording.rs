@@ -2,6 +2,7 @@
 mod cause;
 mod remedy;
 
+use from_stack::words::{NAMES_MAX, Names, list, list_with, span, spans};
 use reports::plural;
 use sim_core::kernel::{SimDuration, SortedSet};
 
@@ -13,7 +14,6 @@ use super::model::{Model, Service, Site};
 use super::room::Shortage;
 use super::rows::{Family, Row};
 use super::seeds::Frequency;
-use from_stack::words::{NAMES_MAX, Names, list, list_with, span, spans};
 
 /// Puts a row into words.
 pub(super) struct Wording<'a> {

@@ -5,6 +5,11 @@ mod tests;
 mod uncounted;
 
 use dumps::Dump;
+use from_stack::error::PlanError;
+use from_stack::inputs::shown;
+use from_stack::scenario::sites_text;
+use from_stack::specs::existing;
+use from_stack::words::Names;
 use scenarios::edit::yaml;
 use scenarios::shell::quote;
 use scenarios::sites::{Site, SiteModel};
@@ -14,11 +19,6 @@ use sim_core::kernel::{Ppm, SimDuration, SortedSet};
 use super::model::{Model, Site as Requests, is_meant_to_end};
 use super::start::{Input, Start};
 use super::{AuditOptions, AuditTarget, model_of, scenario, single_node};
-use from_stack::error::PlanError;
-use from_stack::inputs::shown;
-use from_stack::scenario::sites_text;
-use from_stack::specs::existing;
-use from_stack::words::Names;
 
 /// The seconds that a fix has to take effect before users arrive.
 const TIME_FOR_FIX: u64 = 600;

@@ -10,6 +10,8 @@ use dumps::engine::LocalEngine;
 use dumps::history::{Condition, ReplicaHistory, ServiceHistory, TaskRecord, histories};
 use dumps::objects::time;
 use dumps::pasted::Pasted;
+use from_stack::specs::existing;
+use from_stack::words::{age, plain, quoted};
 use reports::WritableMount;
 use reports::analysis::profile::Withheld;
 use scenarios::profile::{Clue, Profile, Role};
@@ -22,8 +24,6 @@ use sim_core::model::{HostId, ServiceSpec, Storage, TaskState};
 
 use super::copy::{ClusterCopy, allowed_hosts};
 use super::evidence::{TasksByNode, tasks_by_node};
-use from_stack::specs::existing;
-use from_stack::words::{age, plain, quoted};
 
 pub(super) const DAY: Duration = Duration::from_secs(24 * 60 * 60);
 /// This long after a replica has moved, the copy of its data that is in use is taken to be the one that counts.

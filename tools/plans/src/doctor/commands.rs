@@ -1,9 +1,9 @@
 //! The docker commands of repairs.
 use dumps::history::ServiceHistory;
+use from_stack::specs::starts_first;
 use sim_core::model::initial_state::is_hostname;
 
 use super::case::Case;
-use from_stack::specs::starts_first;
 
 pub(super) fn words(words: &[&str]) -> Vec<String> {
     words.iter().map(|word| (*word).to_owned()).collect()

@@ -3,6 +3,7 @@ use std::sync::Arc;
 
 use dumps::objects::node_names;
 use dumps::{Dump, Values};
+use from_stack::specs::{existing, existing_and_older};
 use scenarios::profile::Profiles;
 use scenarios::{Cluster, Scenario, ScenarioOptions, known_images};
 use sim_core::Keep;
@@ -10,8 +11,6 @@ use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::setup::Ties;
 use sim_core::model::{HostId, Service, Setup, constraint};
 use trials::{Base, start_cluster};
-
-use from_stack::specs::{existing, existing_and_older};
 
 pub(super) struct ClusterCopy {
     pub(super) setup: Setup,

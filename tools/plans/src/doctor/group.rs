@@ -1,11 +1,11 @@
 //! Replicas that have one trouble for one reason.
 use dumps::history::{Condition, ReplicaHistory, ServiceHistory, TaskRecord};
+use from_stack::words::{distinct, list};
 use sim_core::kernel::SortedSet;
 use sim_core::model::image::ImageReference;
 
 use super::case::Case;
 use super::draft::{Candidate, Draft, Kind};
-use from_stack::words::{distinct, list};
 
 /// A replica with its service.
 pub(super) type Member<'c, 'a> = (&'c ServiceHistory<'a>, &'c ReplicaHistory<'a>);

@@ -5,6 +5,7 @@ use advice::evidence::Evidence;
 use advice::repairs::repairs_for;
 use advice::{self, Rule, ServiceOption};
 use dumps::history::ServiceHistory;
+use from_stack::words::grouped;
 use scenarios::cluster::secs;
 use sim_core::model::Setup;
 use sim_core::model::command::{ClientWait, ResolveImage, StackDeploy};
@@ -14,7 +15,6 @@ use sim_core::model::setup::by_image::image_key;
 use super::case::Case;
 use super::draft::Candidate;
 use super::group::Group;
-use from_stack::words::grouped;
 
 /// The least memory that a killed program is assumed to need: few servers need less.
 const MEMORY_USE_MIN: i64 = 200 << 20;

@@ -4,6 +4,9 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use dumps::history::{Condition, ServiceHistory, TaskRecord};
 use dumps::objects::node_names;
 use dumps::scenario::with_node_reference;
+use from_stack::trial::exits::WAIT_MAX;
+use from_stack::trial::{is_healthy, working};
+use from_stack::words::{distinct, list, plain, span};
 use reports::analysis::data_notes::is_harm;
 use reports::plural;
 use scenarios::Cluster;
@@ -20,9 +23,6 @@ use super::diagnoses::has_way_back;
 use super::doubts::{self, may_be_dropped, waits};
 use super::draft::{Candidate, Draft};
 use super::{Diagnosis, Repair, shell};
-use from_stack::trial::exits::WAIT_MAX;
-use from_stack::trial::{is_healthy, working};
-use from_stack::words::{distinct, list, plain, span};
 
 /// The most repairs that a row offers.
 const REPAIRS_MAX: usize = 2;

@@ -3,13 +3,13 @@ use std::fmt;
 use std::str::FromStr;
 
 use docker_commands::suggest::closest;
+use from_stack::words::plain;
 use sim_core::kernel::SortedSet;
 use stacks::Stack;
 
 use crate::findings::Topic;
 use crate::findings::kinds::KINDS;
 use crate::findings::risks::{self, RISKS};
-use from_stack::words::plain;
 
 /// The keys under which a file accepts kinds, at its top or in a service.
 pub(crate) const KEYS: [&str; 2] = [from_stack::inputs::stated::KEY, "accept"];

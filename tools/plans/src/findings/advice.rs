@@ -1,7 +1,6 @@
 //! The advice of a finding.
-use sim_core::kernel::SimDuration;
-
 use from_stack::words::full_list;
+use sim_core::kernel::SimDuration;
 
 const LABELS: &str = "deploy.labels.";
 

@@ -4,6 +4,10 @@
 //! the change touches. The same kinds of findings judge it. What they find there as well, and no less severe, is standing.
 use std::sync::Arc;
 
+use from_stack::fields::{Change, Field};
+use from_stack::inputs::{Gaps, Prepared};
+use from_stack::trial::{Action, End, Runs, ServiceOutcome, ServicePlan, full_name};
+use from_stack::words::{belongs, span};
 use scenarios::profile::keeps_data;
 use sim_core::kernel::{SimDuration, SortIndirect, SortedSet};
 use sim_core::model::command::{ResolveImage, STACK_IMAGE_LABEL, StackDeploy};
@@ -14,10 +18,6 @@ use sim_core::model::{HostId, ServiceSpec};
 use crate::findings::accept::Accepted;
 use crate::findings::data::is_overlap_in_update;
 use crate::findings::{Evidence, Finding, Level, Proof, Topic, kinds};
-use from_stack::fields::{Change, Field};
-use from_stack::inputs::{Gaps, Prepared};
-use from_stack::trial::{Action, End, Runs, ServiceOutcome, ServicePlan, full_name};
-use from_stack::words::{belongs, span};
 
 /// How many runs of the baseline are made at first. More follow only if a finding still looks new.
 const FIRST_RUNS: usize = 2;

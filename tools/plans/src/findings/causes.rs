@@ -1,4 +1,11 @@
 //! The causes of findings, in the terms of the stack file.
+use from_stack::inputs::assumed::proxy_name;
+use from_stack::specs::{check_always_passes, has_check};
+use from_stack::trial::exits::{UnseenKill, profiles, time_to_hang};
+use from_stack::trial::{
+    Action, Blockage, Cause, ENTRY_CHECK, End, NodeReason, Runs, ServiceOutcome, ServicePlan, WayOutcome,
+};
+use from_stack::words::{key, list, memory, obstacle_name, plain, span, time_spent, variable_name};
 use reports::proxy_sentence;
 use scenarios::sites::{Route, Way};
 use sim_core::kernel::SimDuration;
@@ -7,14 +14,6 @@ use sim_core::model::{
     Failure, HostId, OomKill, OomScope, ProxyProblem, PublishMode, ServiceMode, ServiceSpec, UpdateOrder,
     UpdateState,
 };
-
-use from_stack::inputs::assumed::proxy_name;
-use from_stack::specs::{check_always_passes, has_check};
-use from_stack::trial::exits::{UnseenKill, profiles, time_to_hang};
-use from_stack::trial::{
-    Action, Blockage, Cause, ENTRY_CHECK, End, NodeReason, Runs, ServiceOutcome, ServicePlan, WayOutcome,
-};
-use from_stack::words::{key, list, memory, obstacle_name, plain, span, time_spent, variable_name};
 
 /// Why docker shows no error for tasks that fail their health check.
 pub(crate) const UNHEALTHY: &str =

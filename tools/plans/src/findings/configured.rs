@@ -1,16 +1,16 @@
 //! A service as the rules about settings see it, in a plan or in an audit. Its old spec, its files and runs are all optional.
-use dumps::Dump;
-use scenarios::known_images::{self, KnownImage};
-use sim_core::model::{ContainerSpec, ServiceSpec, Setup};
-use stacks::Stack;
-
-use super::{Finding, Kind, Statement};
 use docker_commands::unknown::Unknown;
+use dumps::Dump;
 use from_stack::dump::has_digest;
 use from_stack::inputs::assumed::eligible;
 use from_stack::inputs::{OwnData, Prepared, SourceView};
 use from_stack::specs::{replicas, runs_once};
 use from_stack::trial::ServiceOutcome;
+use scenarios::known_images::{self, KnownImage};
+use sim_core::model::{ContainerSpec, ServiceSpec, Setup};
+use stacks::Stack;
+
+use super::{Finding, Kind, Statement};
 
 /// What the services of one stack share.
 #[derive(Clone, Copy)]

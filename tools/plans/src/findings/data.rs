@@ -1,12 +1,12 @@
 //! What the runs have shown about the data of a service.
+use from_stack::specs::starts_first;
+use from_stack::trial::{Runs, ServiceOutcome, ServicePlan, full_name};
 use sim_core::DataNote;
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::{DataCertainty, DataEvent};
 
 use super::kinds::{data_damaged, data_unusable, two_on_one_volume};
 use super::{Finding, Kind, Proof, Witness, how_often};
-use from_stack::specs::starts_first;
-use from_stack::trial::{Runs, ServiceOutcome, ServicePlan, full_name};
 
 /// Describes the harm that a note shows as the predicate of a sentence, such as `damages its data`. `None` for other
 /// notes.

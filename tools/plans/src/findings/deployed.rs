@@ -1,13 +1,13 @@
 //! A service of the files beside what it was before, for the kinds of findings that follow from its settings.
 use std::ops::Deref;
 
+use from_stack::inputs::Prepared;
+use from_stack::specs::{existing, replicas};
+use from_stack::trial::{ServiceOutcome, ServicePlan, full_name};
 use sim_core::model::command::ServiceCreate;
 
 use super::configured::{ConfiguredService, Context};
 use super::{Evidence, Finding};
-use from_stack::inputs::Prepared;
-use from_stack::specs::{existing, replicas};
-use from_stack::trial::{ServiceOutcome, ServicePlan, full_name};
 
 /// A service of the new files, with its old spec and its outcome in each run.
 pub(super) struct DeployedService<'a> {

@@ -1,9 +1,8 @@
 //! Which failed requests are proof of a finding.
+use from_stack::trial::Cause;
 use sim_core::model::ProxyProblem;
 use sim_core::model::setup::RequestUrl;
 use sim_core::proxy::DeclaredRoute;
-
-use from_stack::trial::Cause;
 
 /// The requests to its service that a finding makes fail.
 #[derive(Clone, Debug)]

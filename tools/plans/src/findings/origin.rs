@@ -1,13 +1,13 @@
 //! Where the local data of a service comes from, which nodes may have it, and which nodes may get the service.
+use from_stack::inputs::data_nodes::{DataNodes, REMOVED_NODE};
+use from_stack::specs::{is_about_role, replicas};
+use from_stack::trial::{Runs, ServiceOutcome};
+use from_stack::words::{belongs, key, plain};
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::{Constraint, ServiceSpec};
 
 use super::deployed::{self, DeployedService};
 use super::places::{DataMount, is_same_volume};
-use from_stack::inputs::data_nodes::{DataNodes, REMOVED_NODE};
-use from_stack::specs::{is_about_role, replicas};
-use from_stack::trial::{Runs, ServiceOutcome};
-use from_stack::words::{belongs, key, plain};
 
 /// Hostnames.
 pub(super) type Nodes = SortedSet<String>;

@@ -2,6 +2,10 @@
 use std::fmt;
 
 use dumps::secrets::Secret;
+use from_stack::dump::has_digest;
+use from_stack::specs::{names_node, replicas, starts_first};
+use from_stack::trial::quotations;
+use from_stack::words::plain;
 use reports::WritableMount;
 use scenarios::profile::data_of;
 use sim_core::kernel::SortIndirect;
@@ -13,10 +17,6 @@ use sim_core::model::{ContainerSpec, ServiceSpec, Storage, unix_path};
 use super::commands::variable;
 use super::configured::ConfiguredService;
 use super::deployed::DeployedService;
-use from_stack::dump::has_digest;
-use from_stack::specs::{names_node, replicas, starts_first};
-use from_stack::trial::quotations;
-use from_stack::words::plain;
 
 /// The endings of single files that hold data, and not settings.
 const DATA_FILES: [&str; 4] = [".db", ".sqlite", ".sqlite3", "/acme.json"];

@@ -6,6 +6,9 @@ mod place;
 mod proxies;
 pub(crate) mod shown;
 
+use docker_commands::unknown::Unknown;
+use from_stack::inputs::{Prepared, SourceView, assumed};
+use from_stack::words::{belongs, key, plain};
 use sim_core::kernel::{SortIndirect, SortedMap, SortedSet};
 use sim_core::model::Setup;
 use sim_core::model::command::{STACK_LABEL, ServiceCreate};
@@ -20,9 +23,6 @@ use crate::findings::kinds::{
     no_route, peer_unreachable, port_exposed, proxy_network, proxy_settings, route_conflict, wrong_port,
 };
 use crate::findings::{Evidence, Finding, Kind, Level, Statement};
-use docker_commands::unknown::Unknown;
-use from_stack::inputs::{Prepared, SourceView, assumed};
-use from_stack::words::{belongs, key, plain};
 
 /// A rule about reachability. It gets the layouts after and before the change; without a change, both are the same.
 pub(crate) type Check = fn(&Layout<'_>, &Layout<'_>) -> Vec<Finding>;

@@ -1,14 +1,14 @@
 //! What the kinds of findings about services that do not get all their tasks share.
+use from_stack::specs::{end_of_loop, names_node};
+use from_stack::trial::exits::Fate;
+use from_stack::trial::{Blockage, End, Runs, ServiceOutcome, ServicePlan, TaskEnd};
+use from_stack::words::{list, plain};
 use reports::plural;
 use sim_core::kernel::SortedSet;
 use sim_core::model::{ServiceMode, UpdateState};
 use sim_core::record::restart_loops::RestartLoop;
 
 use super::{causes, how_often};
-use from_stack::specs::{end_of_loop, names_node};
-use from_stack::trial::exits::Fate;
-use from_stack::trial::{Blockage, End, Runs, ServiceOutcome, ServicePlan, TaskEnd};
-use from_stack::words::{list, plain};
 
 /// The first run whose end passes `is_failure`, and a text such as ` in 3 of 20 runs`. `None` if there is none, or if
 /// the data of the service is the cause, which is a finding of its own.

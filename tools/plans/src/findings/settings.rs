@@ -2,7 +2,10 @@
 //!
 //! Stack files are judged as a first deployment, and the services of a dump as deployed over themselves. A plan also gives the
 //! rules its old specs and its runs, with which they find more.
+use docker_commands::unknown::Unknown;
 use dumps::Dump;
+use from_stack::inputs::{OwnData, SourceView, StackSource};
+use from_stack::words::{grouped, key};
 use scenarios::sites::name_in_stack;
 use sim_core::model::command::{STACK_LABEL, ServiceCreate};
 use sim_core::model::{ServiceSpec, Setup};
@@ -10,9 +13,6 @@ use sim_core::model::{ServiceSpec, Setup};
 use super::configured::{ConfiguredService, Context};
 use super::reach::{self, Layout};
 use super::{Evidence, Finding, deployed, kinds};
-use docker_commands::unknown::Unknown;
-use from_stack::inputs::{OwnData, SourceView, StackSource};
-use from_stack::words::{grouped, key};
 
 /// A rule about the services of one stack.
 pub(super) type Rule = fn(&[ConfiguredService<'_>]) -> Vec<Finding>;

@@ -1,4 +1,6 @@
 //! Services that a deployment leaves alone, and that cannot start. They are notes, which a plan always mentions.
+use from_stack::specs::has_cluster_volume;
+use from_stack::trial::{Runs, ServiceOutcome, TaskEnd};
 use reports::locale::Locale;
 use reports::wording::obstacles::obstacle_label;
 use sim_core::model::obstacle::ObstacleKind;
@@ -6,8 +8,6 @@ use sim_core::model::obstacle::ObstacleKind;
 use super::deployed::{self, DeployedService};
 use super::kinds::never_converges;
 use super::{Evidence, Finding, Level, causes, rollout};
-use from_stack::specs::has_cluster_volume;
-use from_stack::trial::{Runs, ServiceOutcome, TaskEnd};
 
 /// Adds a note for each unchanged service that has no working task before and after any run, unless a finding says why. With a
 /// dump, the diagnoses of the real cluster name such services.

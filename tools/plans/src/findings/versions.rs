@@ -1,6 +1,7 @@
 //! The versions that the tags of images stand for.
 use std::cmp::Ordering;
 
+use from_stack::words::plain;
 use scenarios::known_images::tag_of;
 use sim_core::model::Setup;
 use sim_core::model::command::ResolveImage;
@@ -8,7 +9,6 @@ use sim_core::model::image::ImageReference;
 use sim_core::model::setup::image_name;
 
 use super::configured::ConfiguredService;
-use from_stack::words::plain;
 
 /// The prefixes of version numbers in tags.
 const PREFIXES: [&str; 6] = ["version-", "release-", "RELEASE.", "pg", "v", ""];

@@ -1,7 +1,8 @@
 //! Applies the rule for inherent outages to the findings of a plan.
+use from_stack::trial::full_name;
+
 use super::inherent::Outage;
 use super::{Evidence, Finding, Level, Topic};
-use from_stack::trial::full_name;
 
 /// Marks the interruptions that come with the restart of a single replica with data. The baseline must have judged them.
 pub(crate) fn mark_inherent(findings: &mut [Finding], evidence: &Evidence<'_>) {

@@ -1,11 +1,11 @@
 //! The run that shows a finding, and what to look at in it.
+use from_stack::specs::check_never_passes;
+use from_stack::trial::{End, Runs, ServiceOutcome, full_name};
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::{DataEvent, Setup, TrafficId};
 use sim_core::record::restart_loops::RestartLoop;
 
 use super::{Finding, kinds};
-use from_stack::specs::check_never_passes;
-use from_stack::trial::{End, Runs, ServiceOutcome, full_name};
 
 /// A run in which a finding comes true, and what shows it there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

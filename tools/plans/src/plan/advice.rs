@@ -13,6 +13,8 @@ mod search;
 use advice::DataRisk;
 use advice::safety::{Situation, withheld};
 use advice::search::Verdict;
+use from_stack::trial::{End, full_name};
+use from_stack::words::plain;
 use reports::locale::Locale;
 use scenarios::profile::keeps_data;
 
@@ -26,8 +28,6 @@ use super::{AppliedAdvice, FixedFiles};
 use crate::findings::data::{is_overlap, is_overlap_in_update};
 use crate::findings::{Evidence, Finding, Level, in_words, kinds};
 use crate::fixes::untried_repair;
-use from_stack::trial::{End, full_name};
-use from_stack::words::plain;
 
 /// The services that need a remedy, each with the index of its finding.
 #[derive(Default)]

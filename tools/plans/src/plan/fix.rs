@@ -1,12 +1,12 @@
 //! Applies the advice of a plan to the stack files.
+use from_stack::error::PlanError;
+use from_stack::inputs::Question;
+use from_stack::words::plain;
 use scenarios::budget::Meter;
 use stacks::StackFile;
 
 use crate::findings::{Setting, in_words};
 use crate::plan::{PlanOptions, metered_plan};
-use from_stack::error::PlanError;
-use from_stack::inputs::Question;
-use from_stack::words::plain;
 
 /// The most plans of one fix. Advice can uncover a finding that further advice helps against.
 const ROUNDS_MAX: usize = 4;

@@ -1,9 +1,6 @@
 //! The two trials about assumptions of a plan: that all nodes have its images and paths, and that there are several nodes.
 use std::sync::Arc;
 
-use super::PlanOptions;
-use crate::findings::kinds::{image_of_client, path_of_client};
-use crate::findings::{Evidence, Finding, Level, Topic};
 use from_stack::assumption::Assumption;
 use from_stack::inputs::assumed::{self, NodeSize};
 use from_stack::inputs::stated::ClusterFlags;
@@ -11,6 +8,10 @@ use from_stack::inputs::{Inputs, Question};
 use from_stack::trial::{DeployingNodeTrial, End, Runs, full_name};
 use from_stack::words::{distinct, list, plain};
 use scenarios::budget::Meter;
+
+use super::PlanOptions;
+use crate::findings::kinds::{image_of_client, path_of_client};
+use crate::findings::{Evidence, Finding, Level, Topic};
 
 /// The code of the assumption that names the findings which a single node does not have.
 pub(crate) const SINGLE_NODE: &str = "single-node";

@@ -3,6 +3,12 @@ use std::sync::Arc;
 
 use dumps::Dump;
 use dumps::errors::ErrorClass;
+use from_stack::fields::differences;
+use from_stack::inputs::Prepared;
+use from_stack::inputs::assumed::eligible;
+use from_stack::specs::{existing, replicas};
+use from_stack::trial::{Runs, ServiceOutcome, full_name};
+use from_stack::words::list;
 use scenarios::budget::Meter;
 use scenarios::sites::calls;
 use sim_core::kernel::{SortedMap, SortedSet};
@@ -14,12 +20,6 @@ use sim_core::model::{ObjectId, ServiceSpec, TaskState};
 use crate::doctor::{Checkup, Diagnosis, Topic};
 use crate::findings::versions::{is_downgrade, refuses_data};
 use crate::findings::{self, Finding, Level, kinds};
-use from_stack::fields::differences;
-use from_stack::inputs::Prepared;
-use from_stack::inputs::assumed::eligible;
-use from_stack::specs::{existing, replicas};
-use from_stack::trial::{Runs, ServiceOutcome, full_name};
-use from_stack::words::list;
 
 /// A problem of the stack or of the nodes.
 #[derive(Clone, Debug)]

@@ -6,6 +6,13 @@ use std::fmt::Write;
 use docker_api::Node;
 use dumps::Dump;
 use dumps::objects::node_names;
+use from_stack::inputs::assumed::dump::{add_proxies, complete, proxy_images};
+use from_stack::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
+use from_stack::inputs::{Prepared, checks, required, stack_name};
+use from_stack::specs::{existing, existing_and_older, restart_delay};
+use from_stack::trial::exits::{WAIT_MAX, lifetime};
+use from_stack::trial::{End, Outcome, Runs, ServiceOutcome, Trial, full_name, in_parallel};
+use from_stack::words::plain;
 use scenarios::budget::Meter;
 use scenarios::cluster::secs;
 use scenarios::edit::yaml;
@@ -20,13 +27,6 @@ use sim_core::model::setup::{Load, Origin, Stimulus, Ties, image_name};
 use sim_core::model::{DockerCommand, ObjectId, ServiceSpec, Setup, TrafficId};
 
 use crate::findings::{Finding, Proof, ScenarioFile, Witness};
-use from_stack::inputs::assumed::dump::{add_proxies, complete, proxy_images};
-use from_stack::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
-use from_stack::inputs::{Prepared, checks, required, stack_name};
-use from_stack::specs::{existing, existing_and_older, restart_delay};
-use from_stack::trial::exits::{WAIT_MAX, lifetime};
-use from_stack::trial::{End, Outcome, Runs, ServiceOutcome, Trial, full_name, in_parallel};
-use from_stack::words::plain;
 
 /// The most findings of a plan that get a scenario.
 const SCENARIOS_MAX: usize = 20;

@@ -1,19 +1,18 @@
 //! The plan of a stack, and the plans of several stacks.
 use docker_commands::suggest::closest;
-use reports::locale::Locale;
-use scenarios::sites::SiteList;
-use sim_core::kernel::{SortedMap, SortedSet};
-
-use crate::findings::accept::Acceptance;
-use crate::findings::{Finding, Level, ScenarioFile, Setting, Topic, summarize_settings};
-use crate::plan::{FixedFiles, Verdict};
 use from_stack::assumption::Assumption;
 use from_stack::error::PlanError;
 use from_stack::inputs::Basis;
 use from_stack::inputs::shown::{UNKNOWN, listing};
 use from_stack::trial::{Action, Downtime, Ending, NodeMemory, ServicePlan, WhatIf};
 use from_stack::words::{list, plain};
-use sim_core::kernel::SimTime;
+use reports::locale::Locale;
+use scenarios::sites::SiteList;
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
+
+use crate::findings::accept::Acceptance;
+use crate::findings::{Finding, Level, ScenarioFile, Setting, Topic, summarize_settings};
+use crate::plan::{FixedFiles, Verdict};
 
 /// What a deployment will do. All formats are printed from it.
 #[derive(Clone, Debug)]

@@ -1,9 +1,10 @@
 //! Puts the files' own words into a report, in place of the placeholders for unknown values.
-use super::Plan;
-use crate::findings::Finding;
 use docker_commands::unknown::{Unknown, UnknownSetting};
 use from_stack::fields::{Change, Field};
 use from_stack::trial::ServicePlan;
+
+use super::Plan;
+use crate::findings::Finding;
 
 /// Replaces all placeholders in a report.
 pub(super) fn restore(report: &mut Plan, unknown: &Unknown) {

@@ -1,16 +1,16 @@
 //! The plans that need no runs: the client refuses the files, or they have not changed. Also what no run has compared.
-use sim_core::model::command::StackDeploy;
-use stacks::{Client, ErrorKind, StackError};
-
-use super::Plan;
-use crate::findings::Finding;
-use crate::findings::kinds::refused;
 use docker_commands::unknown::Missing;
 use from_stack::assumption::Assumption;
 use from_stack::inputs::refusal::message;
 use from_stack::inputs::{Basis, Inputs, Prepared, Question, Target, has_same_refusal, shown};
 use from_stack::trial::Ending;
 use from_stack::words::{key, list, plain};
+use sim_core::model::command::StackDeploy;
+use stacks::{Client, ErrorKind, StackError};
+
+use super::Plan;
+use crate::findings::Finding;
+use crate::findings::kinds::refused;
 
 /// The code of the assumption that lists the files whose old version is unknown.
 const UNCOMPARED: &str = "uncompared-files";

@@ -1,17 +1,16 @@
 //! An audit as a document: a ranking of its risks, what is fine, and what it rests on.
 mod json;
 
+use from_stack::words::{Names, full_list, grouped, plain};
+use reports::document::{Block, Document, Entry, Finding, Fix, Language, Span, terminal};
 use reports::locale::Locale;
-use reports::wording::sites::SITES_MAX;
+use reports::wording::sites::{SITES_MAX, site_sentences};
 use reports::{Tone, counted};
 use sim_core::kernel::{SortIndirect, SortedSet};
 
 use crate::audit::{Audit, Inherent, Risk, SingleNode};
 use crate::findings::kinds::{image_of_client, path_of_client};
 use crate::findings::{Level, risks};
-use from_stack::words::{Names, full_list, grouped, plain};
-use reports::document::{Block, Document, Entry, Finding, Fix, Language, Span, terminal};
-use reports::wording::sites::site_sentences;
 
 /// The lines of one screen.
 const SCREEN_LINES: usize = 30;

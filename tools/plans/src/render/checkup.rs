@@ -1,12 +1,12 @@
 //! What is wrong with a cluster, as a document and as JSON.
+use from_stack::words::list;
+use reports::document::{Block, Document, Entry, Finding, Fix, Language, markdown, terminal};
 use reports::{Text, Tone, counted};
 use serde_json::{Value, json};
 use sim_core::model::obstacle::ObstacleKind;
 
 use crate::doctor::{Checkup, Diagnosis, Repair};
 use crate::findings::Level;
-use from_stack::words::list;
-use reports::document::{Block, Document, Entry, Finding, Fix, Language, markdown, terminal};
 
 /// The lines of one screen.
 const SCREEN_LINES: usize = 45;

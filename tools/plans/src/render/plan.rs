@@ -11,12 +11,12 @@ mod summary;
 
 use std::cmp::Reverse;
 
+use from_stack::words::shortened;
+use reports::document::{Block, Document, Language, terminal};
 use sim_core::kernel::SortIndirect;
 
 use crate::findings::Finding;
 use crate::plan::Plan;
-use from_stack::words::shortened;
-use reports::document::{Block, Document, Language, terminal};
 
 /// The most sentences at the end of a comment.
 const SENTENCES_MAX: usize = 20;

@@ -1,12 +1,12 @@
 //! The alerts of documents as SARIF 2.1.0, which code scanning shows beside the lines of a pull request.
 use std::path::Path;
 
+use reports::document::{Alert, Block, Document, Entry, Region};
 use serde_json::{Value, json};
 use sim_core::kernel::SortedMap;
 use stacks::paths::path_text;
 
 use crate::findings::Level;
-use reports::document::{Alert, Block, Document, Entry, Region};
 
 /// A kind of alert.
 pub(super) struct Rule {

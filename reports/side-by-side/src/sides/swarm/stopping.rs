@@ -1,13 +1,10 @@
 //! Swarm's own metrics count a replica until its container has ended. A comparison counts it only while it gets new requests.
 
 use sim_core::Recording;
-use sim_core::kernel::{SimTime, SortedMap};
+use sim_core::kernel::{SimTime, SortIndirect, SortedMap};
 use sim_core::model::setup::{ImageProfile, OnStop};
 use sim_core::model::spec::HealthConfig;
-use sim_core::model::{BackendEvent, ContainerEvent, Fact, HostId, PublishMode, ServiceSpec, TaskId};
-
-use sim_core::kernel::SortIndirect;
-use sim_core::model::Setup;
+use sim_core::model::{BackendEvent, ContainerEvent, Fact, HostId, PublishMode, ServiceSpec, Setup, TaskId};
 use sim_core::record::Existence;
 
 use crate::sides::{Series, ServiceRun, Side};

@@ -2,6 +2,7 @@
 use clap::{Args, Subcommand};
 use sim_core::kernel::SimDuration;
 use sim_core::model::command::{ContainerCommand, Listing, LogOptions};
+use sim_core::model::standalone::{Inspected, LocalCommand};
 use sim_core::model::{ContainerAction, DockerCommand, EndSignal};
 
 use super::listing::ContainerFlags;
@@ -9,7 +10,6 @@ use super::log_time::{self, LogTime};
 use super::run::{InspectArgs, StandaloneArgs};
 use super::values::{Refused, refused};
 use super::{CommandError, Surroundings};
-use sim_core::model::standalone::{Inspected, LocalCommand};
 
 /// The keys of `--filter` that are simulated.
 const FILTERS: [&str; 8] = ["id", "name", "status", "health", "exited", "ancestor", "label", "is-task"];

@@ -14,7 +14,6 @@ const SINGLE_QUOTES: [char; 3] = ['‘', '’', '‚'];
 
 /// The commands in a text.
 #[derive(Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PastedText {
     /// In the order of the text.
     pub commands: Vec<PastedCommand>,
@@ -24,7 +23,6 @@ pub struct PastedText {
 
 /// One command.
 #[derive(Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct PastedCommand {
     /// The words after `docker`.
     pub line: String,

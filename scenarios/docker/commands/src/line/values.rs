@@ -100,7 +100,6 @@ fn unit_error(quantity: Quantity, error: ParseError) -> UnitError {
         ParseErrorKind::Overflow => UnitFault::TooLarge,
         ParseErrorKind::TooPrecise => UnitFault::TooPrecise,
         ParseErrorKind::Syntax => UnitFault::NotANumber,
-        _ => UnitFault::NotANumber,
     };
     UnitError { quantity, fault }
 }

@@ -3,9 +3,8 @@
 //! A placeholder, or "word", is a run of letters that stands for an unknown value. [`Unknown::fitted`] puts fixed text around one.
 use std::cell::RefCell;
 
-use stacks::{Place, Placeholders};
-
 use sim_core::proxy::traefik::keys;
+use stacks::{Place, Placeholders};
 
 use super::{Missing, Unknown, UnknownSetting, hash};
 

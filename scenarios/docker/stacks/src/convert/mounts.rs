@@ -1,8 +1,9 @@
 //! Mounts of a service: volumes carry how to create them, because the client never creates any.
+use docker_api as api;
+
 use super::{Converter, Problem};
 use crate::compose::Mount;
 use crate::error::ErrorKind;
-use docker_api as api;
 
 impl Converter<'_> {
     pub(super) fn mount(&self, mount: &Mount) -> Result<api::Mount, Problem> {

@@ -1,10 +1,6 @@
 //! Turns a service of the file into the one that the client creates.
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Converter, IMAGE_LABEL, Problem, is_built_in};
-use crate::compose::{self, Deploy, FileObject, FileReference, Service};
-use crate::error::ErrorKind;
-use crate::{image, units};
 use docker_api::{
     ConfigReference, ContainerSpec, CredentialSpec, DiscreteResource, DnsConfig, Driver, EndpointSpec,
     FileTarget, GenericResource, Global, GlobalJob, Healthcheck, NetworkAttachment, Placement,
@@ -12,6 +8,11 @@ use docker_api::{
     RestartPolicy, RuntimeTarget, SecretReference, ServiceMode, ServiceSpec, SpreadOver, TaskSpec, Ulimit,
     UpdateConfig,
 };
+
+use super::{Converter, IMAGE_LABEL, Problem, is_built_in};
+use crate::compose::{self, Deploy, FileObject, FileReference, Service};
+use crate::error::ErrorKind;
+use crate::{image, units};
 
 impl Converter<'_> {
     pub(super) fn service(&self, name: &str, service: &Service) -> Result<ServiceSpec, Problem> {

@@ -6,7 +6,6 @@ const QUARTER: Amount = Amount::Percent(25);
 
 /// The limits of a rollout, in pods.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Bounds {
     /// The replicas.
     pub replicas: u64,
@@ -46,7 +45,6 @@ impl Bounds {
 
 /// What a pass knows about a set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct SetCounts {
     /// Its size.
     pub size: u64,

@@ -33,12 +33,12 @@ pub(super) fn compare(run: &ChangeRun, setup: &Setup, recording: &Recording) -> 
 fn tasks(run: &ChangeRun) -> Vec<GivenTask> {
     let given = run.tasks.iter().map(|(name, task)| {
         let before = task.created.is_none().then_some(-ACTION_MS);
-        let mut given = GivenTask::default();
-        given.runs_from = task.runs_from().or(before).map(simulated);
-        given.runs_until = task.runs_until().map(simulated);
-        given.listens_from = task.program_listen.map(i64::from).or(before).map(simulated);
-        given.ends = run.end_of(name).map(simulated);
-        given
+        GivenTask {
+            runs_from: task.runs_from().or(before).map(simulated),
+            runs_until: task.runs_until().map(simulated),
+            listens_from: task.program_listen.map(i64::from).or(before).map(simulated),
+            ends: run.end_of(name).map(simulated),
+        }
     });
     given.collect()
 }

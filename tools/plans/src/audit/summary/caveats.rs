@@ -1,4 +1,5 @@
 //! What an audit has left out, could not know, or has assumed.
+use from_stack::inputs::{NODES_WITH_REQUESTS, shown};
 use reports::counted;
 use scenarios::known_images;
 use scenarios::profile::{Answer, Clue};
@@ -13,7 +14,6 @@ use crate::audit::model::{Model, Service};
 use crate::audit::seeds::{SEEDS_MAX, SEEDS_MIN};
 use crate::audit::trial::{RATE, REQUEST_TIMEOUT};
 use crate::audit::{Trials, broken};
-use from_stack::inputs::{NODES_WITH_REQUESTS, shown};
 
 /// The most unknown values that the caveats name.
 const UNKNOWN_MAX: usize = 4;

@@ -1,5 +1,8 @@
 //! The sentences about the cause of a row, and about where its time went.
 use docker_commands::unknown::may_have_placeholder;
+use from_stack::specs::has_check;
+use from_stack::trial::Cause as RequestCause;
+use from_stack::words::{distinct, grouped, list, memory, obstacle_name, span, time_spent};
 use reports::{counted, plural};
 use scenarios::known_images;
 use scenarios::profile::names::is_store;
@@ -16,9 +19,6 @@ use crate::audit::harm::{Case, Cause, Length, Proof};
 use crate::audit::model::Service;
 use crate::audit::rows::Family;
 use crate::audit::seeds::Frequency;
-use from_stack::specs::has_check;
-use from_stack::trial::Cause as RequestCause;
-use from_stack::words::{distinct, grouped, list, memory, obstacle_name, span, time_spent};
 
 /// By how many seconds requests may fail for longer than a service is down, before that is worth a sentence.
 const FAILING_MARGIN: u64 = 3;

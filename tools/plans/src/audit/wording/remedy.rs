@@ -1,5 +1,7 @@
 //! The sentences about the remedy of a row.
 use advice::DataRisk;
+use from_stack::inputs::data_nodes::CHECK_COPIES;
+use from_stack::words::{distinct, list};
 use reports::analysis::profile::Withheld;
 use reports::counted;
 use reports::locale::Locale;
@@ -15,8 +17,6 @@ use crate::audit::repair_settings::RepairSetting;
 use crate::audit::room::Shortage;
 use crate::audit::rows::Family;
 use crate::fixes::untried_repair;
-use from_stack::inputs::data_nodes::CHECK_COPIES;
-use from_stack::words::{distinct, list};
 
 const NONE_KNOWN: &str = "No safe fix is known.";
 

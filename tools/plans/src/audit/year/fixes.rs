@@ -1,4 +1,6 @@
 //! Finds the audit's fix for what costs each site most, and runs the year again with it.
+use from_stack::trial::in_parallel;
+use from_stack::words::list;
 use reports::analysis::sites::availability::{SiteCost, SiteImpact, SiteMeter, SiteObstacle};
 use reports::analysis::sites::fixes::{SiteFix, SiteFixes};
 use scenarios::budget::{Meter, Share, work};
@@ -13,8 +15,6 @@ use super::Year;
 use crate::audit::trial::hosts_of;
 use crate::audit::{Audit, Risk, RiskCase, audit_of};
 use crate::findings::risks;
-use from_stack::trial::in_parallel;
-use from_stack::words::list;
 
 /// The most fixes with which the year is run again. One is tried even beyond the budget.
 const RUNS_MAX: u64 = 3;

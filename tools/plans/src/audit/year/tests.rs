@@ -4,6 +4,7 @@
 //! `STACKS=200` chooses the number of stacks.
 use std::ops::Range;
 
+use from_stack::trial::in_parallel;
 use reports::analysis::leadership::Leadership;
 use reports::analysis::sites::availability::{SiteImpact, SiteMeter};
 use scenarios::budget::Meter;
@@ -17,7 +18,6 @@ use stacks::{Client, StackFile};
 use super::*;
 use crate::audit::{AuditedStack, audit_of};
 use crate::findings::Level;
-use from_stack::trial::in_parallel;
 
 const HOUR: u64 = 3_600;
 

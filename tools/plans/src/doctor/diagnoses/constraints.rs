@@ -7,6 +7,7 @@ use advice::repairs::repairs_for;
 use docker_api::Node;
 use dumps::history::ServiceHistory;
 use dumps::secrets::Secret;
+use from_stack::words::{distinct, list};
 use reports::WritableMount;
 use reports::analysis::constraint_sets::{ConstraintSets, Mismatch};
 use reports::locale::Locale;
@@ -22,7 +23,6 @@ use super::{filters, labels};
 use crate::doctor::case::Case;
 use crate::doctor::draft::{Candidate, Draft};
 use crate::doctor::{copy, settings};
-use from_stack::words::{distinct, list};
 
 /// The names that images and nodes have for the same architecture.
 const ARCHITECTURES: [(&str, &str); 2] = [("amd64", "x86_64"), ("arm64", "aarch64")];

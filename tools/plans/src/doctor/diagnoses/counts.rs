@@ -1,9 +1,10 @@
 //! Services with another number of tasks than they want, in a pasted `docker service ls`.
+use from_stack::words::{grouped, list};
+
 use crate::doctor::Topic;
 use crate::doctor::case::Case;
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::findings::Level;
-use from_stack::words::{grouped, list};
 
 pub(super) const FEWER: Kind = Kind {
     code: "tasks-missing",

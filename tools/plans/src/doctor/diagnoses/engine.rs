@@ -1,11 +1,11 @@
 //! The engine that was asked does not take part in the swarm.
 use dumps::errors::ErrorClass;
+use from_stack::words::quoted;
 
 use super::{certificates, messages};
 use crate::doctor::Topic;
 use crate::doctor::case::Case;
 use crate::doctor::draft::{Advice, Draft, Kind};
-use from_stack::words::quoted;
 
 pub(super) const LOCKED: Kind = Kind {
     code: "locked",

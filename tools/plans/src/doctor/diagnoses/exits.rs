@@ -2,6 +2,8 @@
 use advice::evidence::Evidence;
 use dumps::errors::ErrorClass;
 use dumps::history::{Condition, ServiceHistory, TaskRecord};
+use from_stack::specs::memory_limit;
+use from_stack::words::{age, list, memory};
 use scenarios::known_images;
 use sim_core::model::obstacle::{Obstacle, ObstacleKind, Rejection};
 use sim_core::model::spec::{DEFAULT_RESTART_DELAY, HealthConfig};
@@ -15,8 +17,6 @@ use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::group::Group;
 use crate::doctor::{Cause, Topic, settings};
 use crate::findings::Level;
-use from_stack::specs::memory_limit;
-use from_stack::words::{age, list, memory};
 
 pub(super) const EXIT: Kind = Kind {
     code: "program-exits",

@@ -1,6 +1,9 @@
 //! The filters of the scheduler, and what gets a task past each.
 use dumps::errors::ErrorClass;
 use dumps::history::{ServiceHistory, TaskRecord, is_away};
+use dumps::objects::is_active;
+use from_stack::specs::starts_first;
+use from_stack::words::{distinct, list};
 use scenarios::Cluster;
 use scenarios::profile::keeps_data;
 use sim_core::model::obstacle::{Obstacle, PlacementFilter, PlacementRefusal};
@@ -14,9 +17,6 @@ use crate::doctor::commands::words;
 use crate::doctor::draft::{Advice, Candidate, Draft, Kind};
 use crate::doctor::group::{Group, image};
 use crate::doctor::{Topic, settings};
-use dumps::objects::is_active;
-use from_stack::specs::starts_first;
-use from_stack::words::{distinct, list};
 
 pub(super) const UNAVAILABLE: Kind = Kind {
     code: "no-node-available",

@@ -1,5 +1,6 @@
 //! What is wrong with the host of a task.
 use dumps::errors::ErrorClass;
+use from_stack::words::list;
 
 use super::exits;
 use crate::doctor::case::Case;
@@ -7,7 +8,6 @@ use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::group::Group;
 use crate::doctor::{Cause, Topic, shell};
 use crate::findings::Level;
-use from_stack::words::list;
 
 pub(super) const DISK: Kind = Kind {
     code: "disk-full",

@@ -1,11 +1,11 @@
 //! Jobs that wait for a task on a lost node (spec orchestration 11.4).
+use from_stack::words::{distinct, list};
 use sim_core::model::HostId;
 use sim_core::model::obstacle::Obstacle;
 
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::group::Group;
 use crate::doctor::{Repair, Topic};
-use from_stack::words::{distinct, list};
 
 pub(super) const STRANDED: Kind = Kind {
     code: "job-stranded",

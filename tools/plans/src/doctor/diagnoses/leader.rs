@@ -1,5 +1,6 @@
 //! The swarm has no leader.
 use dumps::errors::ErrorClass;
+use from_stack::words::{quoted, span};
 use scenarios::Cluster;
 use scenarios::cluster::secs;
 
@@ -7,7 +8,6 @@ use crate::doctor::case::Case;
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::{Cause, Repair, Topic, copy};
 use crate::findings::Level;
-use from_stack::words::{quoted, span};
 
 pub(super) const KIND: Kind = Kind {
     code: "no-leader",

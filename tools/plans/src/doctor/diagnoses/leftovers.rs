@@ -2,12 +2,12 @@
 use std::time::Duration;
 
 use dumps::history::{ReplicaHistory, ServiceHistory};
+use from_stack::words::{distinct, list};
 
 use crate::doctor::Topic;
 use crate::doctor::case::Case;
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::group::image;
-use from_stack::words::{distinct, list};
 
 pub(super) const KIND: Kind = Kind {
     code: "old-tasks-run",

@@ -1,6 +1,7 @@
 //! Messages of the client and of the engine's log. Only pasted text shows them.
 use dumps::errors::ErrorClass;
 use dumps::obstacles::obstacle_of_state;
+use from_stack::words::quoted;
 use sim_core::model::TaskState;
 use sim_core::model::initial_state::FailureScope;
 
@@ -9,7 +10,6 @@ use crate::doctor::Topic;
 use crate::doctor::case::{Case, capitalized};
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::findings::Level;
-use from_stack::words::quoted;
 
 pub(super) const RAFT_LOG: Kind = Kind {
     code: "raft-log-damaged",

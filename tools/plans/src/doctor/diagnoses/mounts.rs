@@ -1,12 +1,12 @@
 //! Mounts that a node cannot make.
 use dumps::errors::ErrorClass;
 use dumps::history::{TaskRecord, is_away};
+use dumps::objects::is_active;
+use from_stack::words::list_with;
 
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::group::Group;
 use crate::doctor::{Cause, Topic, shell};
-use dumps::objects::is_active;
-use from_stack::words::list_with;
 
 pub(super) const BIND: Kind = Kind {
     code: "bind-source-missing",

@@ -5,6 +5,7 @@
 use std::cmp::Reverse;
 use std::sync::Arc;
 
+use from_stack::trial::free_memory;
 use scenarios::Cluster;
 use sim_core::kernel::SortedMap;
 use sim_core::model::obstacle::{Obstacle, PlacementFilter};
@@ -14,7 +15,6 @@ use super::nodes::successor;
 use crate::doctor::case::Case;
 use crate::doctor::copy;
 use crate::doctor::group::Member;
-use from_stack::trial::free_memory;
 
 pub(super) struct Nearest {
     pub(super) task: Arc<Task>,

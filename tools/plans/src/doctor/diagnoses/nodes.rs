@@ -4,10 +4,12 @@ use std::net::IpAddr;
 use docker_api::Node;
 use dumps::errors::ErrorClass;
 use dumps::history::{ServiceHistory, is_away};
+use dumps::objects::availability;
+use from_stack::words::{age, grouped, list, quoted};
 use reports::plural;
 use sim_core::kernel::SortIndirect;
-use sim_core::model::TaskState;
 use sim_core::model::obstacle::ObstacleKind;
+use sim_core::model::{Availability, TaskState};
 
 use super::{leader, quorum};
 use crate::doctor::case::{Case, capitalized};
@@ -15,9 +17,6 @@ use crate::doctor::commands::words;
 use crate::doctor::draft::{Advice, Candidate, Draft, Kind, Support};
 use crate::doctor::{Cause, Topic, shell};
 use crate::findings::Level;
-use dumps::objects::availability;
-use from_stack::words::{age, grouped, list, quoted};
-use sim_core::model::Availability;
 
 pub(super) const KIND: Kind = Kind {
     code: "node-down",

@@ -1,11 +1,11 @@
 //! Nodes that are Ready, but with which the engine does not gossip.
 use docker_api::Node;
+use from_stack::words::list;
 use sim_core::kernel::SortIndirect;
 
 use crate::doctor::Topic;
 use crate::doctor::case::Case;
 use crate::doctor::draft::{Advice, Draft, Kind};
-use from_stack::words::list;
 
 pub(super) const KIND: Kind = Kind {
     code: "peers-missing",

@@ -1,13 +1,13 @@
 //! Images that a node cannot pull.
 use dumps::errors::ErrorClass;
 use dumps::history::TaskRecord;
+use from_stack::words::{list, quoted};
 use sim_core::model::obstacle::Obstacle;
 
 use crate::doctor::case::Case;
 use crate::doctor::draft::{Advice, Candidate, Draft, Kind, Support};
 use crate::doctor::group::{Group, image, registry};
 use crate::doctor::{Topic, shell};
-use from_stack::words::{list, quoted};
 
 pub(super) const NOT_FOUND: Kind = Kind {
     code: "image-not-found",

@@ -1,11 +1,12 @@
 //! Versions that are known not to work.
+use from_stack::words::{distinct, list};
+
 use crate::doctor::Topic;
 use crate::doctor::case::Case;
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::findings::Level;
 use crate::findings::known_versions::{self, KnownProblem};
 use crate::findings::versions::printable_image;
-use from_stack::words::{distinct, list};
 
 pub(super) const ENGINE: Kind = Kind {
     code: "engine-version",

@@ -3,11 +3,13 @@ use std::time::Duration;
 
 use dumps::errors::ErrorClass;
 use dumps::history::{Condition, ServiceHistory, TaskRecord, is_away};
+use dumps::objects::{availability, is_active};
+use from_stack::words::list;
 use scenarios::Cluster;
 use sim_core::kernel::SortedMap;
-use sim_core::model::TaskState;
 use sim_core::model::initial_state::FailureScope;
 use sim_core::model::obstacle::{ObstacleKind, PlacementFilter};
+use sim_core::model::{Availability, TaskState};
 
 use super::kinds::{add_other_reasons, of_error};
 use super::nearest::{self, Nearest};
@@ -21,9 +23,6 @@ use crate::doctor::draft::{Draft, Kind};
 use crate::doctor::group::{Group, Member, image, registry};
 use crate::doctor::{Cause, whole_errors};
 use crate::findings::Level;
-use dumps::objects::{availability, is_active};
-use from_stack::words::list;
-use sim_core::model::Availability;
 
 /// A command that ends with code 0 and comes back less often is taken to do periodic work.
 const PERIOD_MIN: Duration = Duration::from_secs(30);

@@ -1,5 +1,7 @@
 //! Reservations that fit on no node: who holds the room, how much is left, and how much is lacking.
 use advice::evidence::Evidence;
+use from_stack::trial::eligible_nodes;
+use from_stack::words::distinct;
 use scenarios::Cluster;
 use sim_core::model::{GenericResource, HostId, Resources, TaskSpec, TaskState};
 
@@ -8,8 +10,6 @@ use crate::doctor::case::wanted;
 use crate::doctor::copy;
 use crate::doctor::draft::Candidate;
 use crate::doctor::group::Group;
-use from_stack::trial::eligible_nodes;
-use from_stack::words::distinct;
 
 /// How often a reservation is halved at most.
 const HALVINGS_MAX: u32 = 12;

@@ -1,6 +1,7 @@
 //! Tasks that have ended, and that the restart policy does not replace.
 use advice::evidence::Evidence;
 use dumps::errors::ErrorClass;
+use from_stack::words::age;
 use reports::counted;
 use scenarios::profile::Profile;
 use sim_core::RestartRefusal;
@@ -12,7 +13,6 @@ use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::group::{Group, Member};
 use crate::doctor::{Cause, Topic, settings, shell};
 use crate::findings::Level;
-use from_stack::words::age;
 
 pub(super) const KIND: Kind = Kind {
     code: "not-restarted",

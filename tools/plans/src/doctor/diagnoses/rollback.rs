@@ -3,6 +3,8 @@ use advice::DataRisk;
 use docker_api::ContainerSpec;
 use dumps::errors::ErrorClass;
 use dumps::history::{ReplicaHistory, ServiceHistory, TaskRecord};
+use from_stack::inputs::releases;
+use from_stack::specs::starts_first;
 use scenarios::profile::keeps_data;
 use sim_core::model::UpdateState;
 use sim_core::model::initial_state::FailureScope;
@@ -11,8 +13,6 @@ use crate::doctor::case::{Case, DAY};
 use crate::doctor::commands::words;
 use crate::doctor::draft::{Candidate, Draft};
 use crate::findings::versions::refuses_data;
-use from_stack::inputs::releases;
-use from_stack::specs::starts_first;
 
 /// The errors that concern a whole registry, and so the old image too.
 const REGISTRY_ERRORS: [ErrorClass; 4] = [

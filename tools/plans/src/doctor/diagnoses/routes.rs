@@ -1,4 +1,7 @@
 //! Routes that a proxy drops or cannot follow, and other ways to a service that its settings close.
+use docker_commands::unknown::Unknown;
+use from_stack::inputs::NODES_WITH_REQUESTS;
+use from_stack::specs::existing;
 use scenarios::known_images;
 use scenarios::sites::{Source, label_proxy, published_ports, request_sources};
 use sim_core::proxy::Reviewer;
@@ -11,9 +14,6 @@ use crate::doctor::commands::words;
 use crate::doctor::draft::{Advice, Candidate, Draft, Kind};
 use crate::findings::kinds::{no_route, proxy_network};
 use crate::findings::{Finding, Level, reach};
-use docker_commands::unknown::Unknown;
-use from_stack::inputs::NODES_WITH_REQUESTS;
-use from_stack::specs::existing;
 
 pub(super) const KIND: Kind = Kind {
     code: "no-route",

@@ -2,6 +2,7 @@
 use std::time::Duration;
 
 use dumps::history::{Condition, ReplicaHistory, ServiceHistory, TaskRecord};
+use from_stack::words::{age, plain};
 use sim_core::model::TaskState;
 
 use super::counts;
@@ -9,7 +10,6 @@ use crate::doctor::Topic;
 use crate::doctor::case::{Case, wanted};
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::findings::Level;
-use from_stack::words::{age, plain};
 
 pub(super) const HIDDEN: Kind = Kind {
     code: "replaced-without-history",

@@ -2,14 +2,14 @@
 use std::time::Duration;
 
 use docker_api::Node;
+use dumps::objects::is_active;
+use from_stack::words::{age, distinct, list};
 use sim_core::model::TaskState;
 
 use crate::doctor::case::{Case, DAY};
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::{Repair, Topic};
 use crate::findings::Level;
-use dumps::objects::is_active;
-use from_stack::words::{age, distinct, list};
 
 pub(super) const KIND: Kind = Kind {
     code: "node-loses-tasks",

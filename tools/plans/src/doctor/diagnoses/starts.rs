@@ -1,15 +1,14 @@
 //! Containers that the engine does not create or start.
+use docker_api::FileTarget;
 use dumps::errors::ErrorClass;
 use dumps::history::TaskRecord;
+use from_stack::words::{cpus, memory};
 use sim_core::model::obstacle::{Obstacle, Rejection};
-
-use crate::doctor::{Repair, Topic, shell};
-use docker_api::FileTarget;
 
 use crate::doctor::case::Case;
 use crate::doctor::draft::{Advice, Draft, Kind};
 use crate::doctor::group::Group;
-use from_stack::words::{cpus, memory};
+use crate::doctor::{Repair, Topic, shell};
 
 pub(super) const PROGRAM: Kind = Kind {
     code: "no-program",

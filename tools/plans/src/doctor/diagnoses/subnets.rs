@@ -1,9 +1,12 @@
 //! Networks without a free address.
 use docker_api::Network;
+use docker_commands::api::convert::address_range;
 use dumps::Dump;
 use dumps::errors::ErrorClass;
 use dumps::history::ServiceHistory;
 use dumps::objects::{VXLAN_OPTION, unused_name};
+use from_stack::dump::{Digests, has_digest, with_digests};
+use from_stack::words::{distinct, list, variable_name};
 use sim_core::kernel::SortedSet;
 use sim_core::model::obstacle::Obstacle;
 use sim_core::model::{PublishMode, TaskState};
@@ -13,9 +16,6 @@ use crate::doctor::case::Case;
 use crate::doctor::commands::words;
 use crate::doctor::draft::{Advice, Candidate, Draft, Kind};
 use crate::doctor::group::Group;
-use docker_commands::api::convert::address_range;
-use from_stack::dump::{Digests, has_digest, with_digests};
-use from_stack::words::{distinct, list, variable_name};
 
 pub(super) const KIND: Kind = Kind {
     code: "subnet-full",

@@ -2,11 +2,11 @@
 use docker_api::{Node, Task};
 use dumps::history::ServiceHistory;
 use dumps::unread::Part;
+use from_stack::words::list;
 
 use crate::doctor::Topic;
 use crate::doctor::case::{Case, wanted};
 use crate::doctor::draft::{Advice, Draft, Kind};
-use from_stack::words::list;
 
 pub(super) const SILENT: Kind = Kind {
     code: "engine-silent",

@@ -3,6 +3,8 @@ use std::time::Duration;
 
 use dumps::errors::ErrorClass;
 use dumps::history::{ServiceHistory, TaskRecord};
+use dumps::objects::is_active;
+use from_stack::words::age;
 use sim_core::model::obstacle::ObstacleKind;
 use sim_core::model::{TaskState, UpdateState};
 use sim_core::record::restart_loops::RestartLoop;
@@ -13,8 +15,6 @@ use crate::doctor::draft::{Advice, Candidate, Draft, Kind};
 use crate::doctor::group::image;
 use crate::doctor::{Topic, whole_errors};
 use crate::findings::Level;
-use dumps::objects::is_active;
-use from_stack::words::age;
 
 pub(super) const PAUSED: Kind = Kind {
     code: "update-paused",

@@ -1,7 +1,10 @@
 //! Replicas that run without their earlier data, or write to the same files.
 use docker_api::Node;
 use dumps::history::{ReplicaHistory, ServiceHistory, TaskRecord, is_away};
+use dumps::objects::is_active;
 use dumps::secrets::Secret;
+use from_stack::specs::starts_first;
+use from_stack::words::{distinct, grouped, list};
 use scenarios::{Cluster, known_images};
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::{DataCertainty, Storage, TaskState, unix_path};
@@ -14,9 +17,6 @@ use crate::doctor::draft::{Advice, Candidate, Draft, Kind};
 use crate::doctor::group::image;
 use crate::doctor::{Topic, shell};
 use crate::findings::Level;
-use dumps::objects::is_active;
-use from_stack::specs::starts_first;
-use from_stack::words::{distinct, grouped, list};
 
 pub(super) const KIND: Kind = Kind {
     code: "data-left-behind",

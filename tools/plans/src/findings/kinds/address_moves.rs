@@ -1,10 +1,10 @@
 //! A port in host mode answers on the nodes of its tasks only, and a task moves to another node.
+use from_stack::trial::{Runs, ServiceOutcome, ServicePlan};
+use from_stack::words::list;
 use reports::plural;
 use sim_core::model::PublishMode;
 
 use crate::findings::{Finding, Kind, Level, Topic, how_often};
-use from_stack::trial::{Runs, ServiceOutcome, ServicePlan};
-use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "address-moves",

@@ -1,4 +1,5 @@
 //! The command of a health check cannot pass. Runs show that for a closed port, and the rest follows from rules.
+use from_stack::words::{list, plain};
 use scenarios::health_checks;
 use shell::Call;
 use sim_core::kernel::SortIndirect;
@@ -10,7 +11,6 @@ use crate::findings::configured::ConfiguredService;
 use crate::findings::reach::listening;
 use crate::findings::versions::printable_image;
 use crate::findings::{Finding, Kind, Level, Statement, Topic, claim, settings};
-use from_stack::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "check-fails",

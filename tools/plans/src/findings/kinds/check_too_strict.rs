@@ -1,4 +1,6 @@
 //! A health check may give up before the program has started.
+use from_stack::specs::check_always_passes;
+use from_stack::words::span;
 use scenarios::known_images::last_check;
 use sim_core::kernel::SimDuration;
 use sim_core::model::ContainerSpec;
@@ -6,8 +8,6 @@ use sim_core::model::ContainerSpec;
 use crate::findings::commands::disables_check;
 use crate::findings::configured::ConfiguredService;
 use crate::findings::{Finding, Kind, Level, Topic, settings};
-use from_stack::specs::check_always_passes;
-use from_stack::words::span;
 
 pub(crate) const KIND: Kind = Kind {
     code: "check-too-strict",

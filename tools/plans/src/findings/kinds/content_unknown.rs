@@ -1,9 +1,9 @@
 //! The plan cannot tell if a secret or config has changed.
+use from_stack::inputs::Prepared;
+use from_stack::words::{key, list, plain};
 use sim_core::model::FileKind;
 
 use crate::findings::{Evidence, Finding, Kind, Level, Topic};
-use from_stack::inputs::Prepared;
-use from_stack::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "content-unknown",

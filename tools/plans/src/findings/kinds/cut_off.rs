@@ -1,12 +1,12 @@
 //! The runs show that a route or a call fails for good, and no rule says why.
+use from_stack::inputs::Prepared;
+use from_stack::trial::{Cause, DeclaredIn};
 use reports::proxy_sentence;
 use scenarios::sites::Way;
 
 use crate::findings::reach::shown::{self, CutOff};
 use crate::findings::reach::{self, variable};
 use crate::findings::{Evidence, Finding, Kind, Level, Topic};
-use from_stack::inputs::Prepared;
-use from_stack::trial::{Cause, DeclaredIn};
 
 pub(crate) const KIND: Kind = Kind {
     code: "cut-off",

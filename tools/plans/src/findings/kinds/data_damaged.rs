@@ -1,4 +1,5 @@
 //! Two tasks write at once to data that does not allow for that.
+use from_stack::specs::replicas;
 use sim_core::DataNote;
 use sim_core::model::DataEvent;
 use sim_core::model::setup::SecondWriter;
@@ -6,7 +7,6 @@ use sim_core::model::setup::SecondWriter;
 use crate::findings::data::first_harm;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Finding, Kind, Level, Proof, Topic};
-use from_stack::specs::replicas;
 
 pub(crate) const KIND: Kind = Kind {
     code: "data-damaged",

@@ -1,10 +1,10 @@
 //! The data of a program ends with each of its tasks.
+use from_stack::words::plain;
 use sim_core::model::setup::SecondWriter;
 
 use super::starts_without_data;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Finding, Kind, Level, Topic, claim};
-use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "data-not-kept",

@@ -1,4 +1,5 @@
 //! A new task cannot open its data.
+use from_stack::trial::End;
 use sim_core::DataNote;
 use sim_core::model::DataEvent;
 use sim_core::model::setup::SecondWriter;
@@ -8,7 +9,6 @@ use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::Place;
 use crate::findings::versions::{is_same_repository, printable_image};
 use crate::findings::{Finding, Kind, Level, Proof, Topic, Witness};
-use from_stack::trial::End;
 
 pub(crate) const KIND: Kind = Kind {
     code: "data-unusable",

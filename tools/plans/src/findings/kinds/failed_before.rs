@@ -1,12 +1,12 @@
 //! A service gets settings with which its tasks have failed before.
+use from_stack::fields::Field;
+use from_stack::inputs::releases::{FailedRelease, Releases, changes};
+use from_stack::words::list;
 use sim_core::model::ServiceSpec;
 use sim_core::model::initial_state::FailureScope;
 
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Finding, Kind, Level, Topic};
-use from_stack::fields::Field;
-use from_stack::inputs::releases::{FailedRelease, Releases, changes};
-use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "failed-before",

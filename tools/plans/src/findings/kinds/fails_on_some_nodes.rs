@@ -1,6 +1,7 @@
 //! New tasks fail on some nodes, until the scheduler puts them on others.
-use crate::findings::{Finding, Kind, Level, Topic, causes, how_often, rollout};
 use from_stack::trial::{End, Runs, ServiceOutcome, ServicePlan, TaskEnd};
+
+use crate::findings::{Finding, Kind, Level, Topic, causes, how_often, rollout};
 
 pub(crate) const KIND: Kind = Kind {
     code: "fails-on-some-nodes",

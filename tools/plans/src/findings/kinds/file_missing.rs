@@ -1,7 +1,8 @@
 //! A config names a file that does not exist, and that the old files did not need.
-use crate::findings::{Evidence, Finding, Kind, Level, Topic};
 use from_stack::inputs::MissingFile;
 use from_stack::words::plain;
+
+use crate::findings::{Evidence, Finding, Kind, Level, Topic};
 
 pub(crate) const KIND: Kind = Kind {
     code: "file-missing",

@@ -1,10 +1,10 @@
 //! Images whose tag may point to another digest by now. Docker asks the registry, a plan does not.
+use from_stack::trial::{Action, ServicePlan};
+use from_stack::words::list;
 use reports::counted;
 use sim_core::model::command::ResolveImage;
 
 use crate::findings::{Evidence, Finding, Kind, Level, Topic};
-use from_stack::trial::{Action, ServicePlan};
-use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "image-may-have-moved",

@@ -1,6 +1,7 @@
 //! A new tag that looks like a mistake.
 use std::cmp::Ordering;
 
+use from_stack::words::list;
 use scenarios::known_images::{self, tag_of};
 use sim_core::model::setup::image_name;
 
@@ -9,7 +10,6 @@ use crate::findings::commands::{self, file_name};
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::versions::{Version, is_same_repository, printable_image};
 use crate::findings::{Evidence, Finding, Kind, Level, Topic};
-use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "image-suspect",

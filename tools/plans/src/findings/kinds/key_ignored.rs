@@ -1,10 +1,10 @@
 //! Docker ignores a key of the file.
+use from_stack::words::{list, plain};
 use sim_core::model::spec::ContainerOptions;
 use stacks::Stack;
 
 use crate::findings::configured::ConfiguredService;
 use crate::findings::{Evidence, Finding, Kind, Level, Topic, claim, settings};
-use from_stack::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "key-ignored",

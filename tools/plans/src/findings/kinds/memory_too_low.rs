@@ -1,10 +1,11 @@
 //! A memory limit is below what the program takes.
-use crate::findings::configured::ConfiguredService;
-use crate::findings::versions::printable_image;
-use crate::findings::{Finding, Kind, Level, Topic, causes, commands, settings};
 use from_stack::specs::memory_limit;
 use from_stack::trial::exits::unseen_kill;
 use from_stack::words::memory;
+
+use crate::findings::configured::ConfiguredService;
+use crate::findings::versions::printable_image;
+use crate::findings::{Finding, Kind, Level, Topic, causes, commands, settings};
 
 pub(crate) const KIND: Kind = Kind {
     code: "memory-too-low",

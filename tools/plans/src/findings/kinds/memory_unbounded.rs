@@ -1,11 +1,11 @@
 //! Elasticsearch sizes its heap by the memory of its node, because nothing else tells it a size.
+use from_stack::specs::memory_limit;
 use scenarios::known_images::tag_of;
 use scenarios::profile::names::has_word;
 
 use crate::findings::commands::{self, file_name};
 use crate::findings::configured::ConfiguredService;
 use crate::findings::{Finding, Kind, Level, Topic, claim, settings};
-use from_stack::specs::memory_limit;
 
 pub(crate) const KIND: Kind = Kind {
     code: "memory-unbounded",

@@ -1,4 +1,5 @@
 //! A service only migrates a database, and its restart policy starts it again whenever it has finished.
+use from_stack::specs::{replicas, restarts_always};
 use scenarios::profile::names::has_word;
 use shell::outline_of_check;
 use sim_core::model::setup::image_name;
@@ -6,7 +7,6 @@ use sim_core::model::setup::image_name;
 use crate::findings::commands::{self, file_name};
 use crate::findings::configured::ConfiguredService;
 use crate::findings::{Finding, Kind, Level, Topic, claim, settings};
-use from_stack::specs::{replicas, restarts_always};
 
 pub(crate) const KIND: Kind = Kind {
     code: "migration-repeats",

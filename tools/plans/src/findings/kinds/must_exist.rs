@@ -1,4 +1,5 @@
 //! External objects that the stack has not used before, and that a plan cannot see.
+use from_stack::words::{list, plain};
 use sim_core::kernel::SortedSet;
 use sim_core::model::FileKind;
 use sim_core::model::command::{ServiceCreate, StackDeploy};
@@ -6,7 +7,6 @@ use sim_core::model::command::{ServiceCreate, StackDeploy};
 use crate::findings::deployed::earlier_services;
 use crate::findings::places::is_external;
 use crate::findings::{Evidence, Finding, Kind, Level, Topic};
-use from_stack::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "must-exist",

@@ -1,11 +1,11 @@
 //! A constraint asks for a label, a name or a platform of which the old files do not show that a node has it.
+use from_stack::inputs::assumed::{added, is_assumed, wanted};
+use from_stack::words::list;
 use scenarios::suggest::closest;
 use sim_core::kernel::SortedSet;
 
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Evidence, Finding, Kind, Level, Topic};
-use from_stack::inputs::assumed::{added, is_assumed, wanted};
-use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "needs-label",

@@ -1,10 +1,10 @@
 //! A service reserves more than a usual node has, and no dump shows that one is large enough.
+use from_stack::inputs::assumed::usual_resources;
+use from_stack::words::{cpus, list, memory};
 use sim_core::model::ServiceSpec;
 
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Finding, Kind, Level, Topic};
-use from_stack::inputs::assumed::usual_resources;
-use from_stack::words::{cpus, list, memory};
 
 pub(crate) const KIND: Kind = Kind {
     code: "needs-room",

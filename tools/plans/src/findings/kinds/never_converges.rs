@@ -1,11 +1,11 @@
 //! A service never gets all its tasks.
+use from_stack::specs::{end_of_loop, replicas};
+use from_stack::trial::{Blockage, End, Runs, ServiceOutcome, ServicePlan, TaskEnd};
 use reports::{counted, plural};
 use sim_core::model::UpdateState;
 use sim_core::record::restart_loops::RestartLoop;
 
 use crate::findings::{Finding, Kind, Level, Proof, Topic, causes, claim, rollout};
-use from_stack::specs::{end_of_loop, replicas};
-use from_stack::trial::{Blockage, End, Runs, ServiceOutcome, ServicePlan, TaskEnd};
 
 pub(crate) const KIND: Kind = Kind {
     code: "never-converges",

@@ -4,6 +4,8 @@ mod hosts;
 mod middlewares;
 
 use dumps::secrets::{is_readable_label, readable_name};
+use from_stack::inputs::labels;
+use from_stack::words::list;
 use reports::proxy_sentence;
 use sim_core::kernel::SortedSet;
 use sim_core::model::ProxyProblem;
@@ -15,8 +17,6 @@ use sim_core::proxy::{DeclaredRoute, RouteKind};
 
 use crate::findings::reach::{self, LabelPlace, Layout, Proxy, Routed, in_labels, listening};
 use crate::findings::{Failing, Finding, Kind, Level, Statement, Topic, claim};
-use from_stack::inputs::labels;
-use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "no-route",

@@ -1,4 +1,5 @@
 //! A service names a file that it does not get, or loses one that it had.
+use from_stack::words::{key, list, plain};
 use sim_core::kernel::SortIndirect;
 use sim_core::model::spec::MountKind;
 use sim_core::model::{ContainerSpec, FileKind};
@@ -8,7 +9,6 @@ use crate::findings::configured::ConfiguredService;
 use crate::findings::places::contains;
 use crate::findings::versions::is_same_repository;
 use crate::findings::{Finding, Kind, Level, Topic, settings};
-use from_stack::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "not-mounted",

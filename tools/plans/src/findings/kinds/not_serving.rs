@@ -1,8 +1,8 @@
 //! Tasks run, but their program waits for good or hangs.
+use from_stack::trial::{Runs, ServiceOutcome, ServicePlan};
 use reports::{counted, plural};
 
 use crate::findings::{Finding, Kind, Level, Topic, causes, how_often};
-use from_stack::trial::{Runs, ServiceOutcome, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
     code: "not-serving",

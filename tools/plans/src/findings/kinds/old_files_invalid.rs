@@ -1,6 +1,7 @@
 //! Docker refuses the old files, so they cannot be what runs now.
-use crate::findings::{Evidence, Finding, Kind, Level, Topic};
 use from_stack::words::plain;
+
+use crate::findings::{Evidence, Finding, Kind, Level, Topic};
 
 pub(crate) const KIND: Kind = Kind {
     code: "old-files-invalid",

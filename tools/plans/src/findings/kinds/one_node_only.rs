@@ -1,11 +1,11 @@
 //! Only one node can run a service.
+use from_stack::trial::Action;
+use from_stack::words::{list, plain};
 use scenarios::sites::published_ports;
 use sim_core::model::PublishMode;
 
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Finding, Kind, Level, Topic, claim};
-use from_stack::trial::Action;
-use from_stack::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "one-node-only",

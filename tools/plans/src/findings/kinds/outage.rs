@@ -1,10 +1,10 @@
 //! Users of a service get no answer at all, or none of its tasks runs.
-use sim_core::kernel::SimDuration;
-
-use crate::findings::{Finding, Kind, Level, Proof, Topic, causes, how_often, rollout};
 use from_stack::specs::replicas;
 use from_stack::trial::{Action, End, Runs, ServiceOutcome, ServicePlan};
 use from_stack::words::{span, spans};
+use sim_core::kernel::SimDuration;
+
+use crate::findings::{Finding, Kind, Level, Proof, Topic, causes, how_often, rollout};
 
 pub(crate) const KIND: Kind = Kind {
     code: "outage",

@@ -1,9 +1,9 @@
 //! A service that can run on several nodes mounts a path of the machine that deploys.
+use from_stack::words::{list, plain};
 use scenarios::profile::{Answer, Clue, Statement, data_of, local_paths};
 
 use crate::findings::configured::ConfiguredService;
 use crate::findings::{Finding, Kind, Level, Topic, settings};
-use from_stack::words::{list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "path-of-client",

@@ -1,8 +1,8 @@
 //! An update fails and pauses.
+use from_stack::trial::{End, Runs, ServiceOutcome, ServicePlan};
 use sim_core::model::UpdateState;
 
 use crate::findings::{Finding, Kind, Level, Proof, Topic, claim, rollout};
-use from_stack::trial::{End, Runs, ServiceOutcome, ServicePlan};
 
 pub(crate) const KIND: Kind = Kind {
     code: "paused",

@@ -1,6 +1,7 @@
 //! A service names another one, and the name does not lead there.
 mod in_files;
 
+use from_stack::words::{key, list, plain};
 use scenarios::suggest::closest;
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::{STACK_LABEL, ServiceCreate};
@@ -11,7 +12,6 @@ use crate::findings::reach::{
     self, Layout, full_name, is_private, listening, networks, share_network, variable,
 };
 use crate::findings::{Finding, Kind, Level, Statement, Topic, claim};
-use from_stack::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "peer-unreachable",

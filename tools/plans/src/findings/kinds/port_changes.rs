@@ -1,12 +1,12 @@
 //! A service no longer publishes a port, and publishes another one in its place.
+use from_stack::trial::{DeclaredIn, End, Runs, ServiceOutcome, ServicePlan};
+use from_stack::words::{list, span};
 use reports::plural;
 use scenarios::sites::Way;
 use sim_core::kernel::SortedSet;
 use sim_core::model::{PublishMode, ServiceSpec, TransportProtocol};
 
 use crate::findings::{Finding, Kind, Level, Topic};
-use from_stack::trial::{DeclaredIn, End, Runs, ServiceOutcome, ServicePlan};
-use from_stack::words::{list, span};
 
 pub(crate) const KIND: Kind = Kind {
     code: "port-changes",

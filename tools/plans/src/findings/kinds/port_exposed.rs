@@ -1,11 +1,11 @@
 //! A port is open to more clients than the file suggests.
+use from_stack::words::list;
 use scenarios::known_images;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::{PortConfig, PublishMode};
 
 use crate::findings::reach::{self, Layout, full_name, listening};
 use crate::findings::{Finding, Kind, Level, Topic, claim};
-use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "port-exposed",

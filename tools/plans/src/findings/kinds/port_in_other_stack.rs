@@ -1,10 +1,10 @@
 //! Two stacks that are planned together publish the same port.
+use from_stack::inputs::Prepared;
+use from_stack::words::{key, plain};
 use scenarios::profile::names::has_word;
 use sim_core::model::{PortConfig, PublishMode};
 
 use crate::findings::{Evidence, Finding, Kind, Level, Topic, claim};
-use from_stack::inputs::Prepared;
-use from_stack::words::{key, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "port-in-other-stack",

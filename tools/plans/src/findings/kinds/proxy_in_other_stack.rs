@@ -1,4 +1,7 @@
 //! The proxy is in another of the given stacks, and a service that asks for it is on none of its networks.
+use from_stack::inputs::Neighbour;
+use from_stack::inputs::assumed::polling_kind;
+use from_stack::words::{key, list, plain};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::{ProxyKind, ProxySetup};
 use sim_core::proxy::requests_for;
@@ -7,9 +10,6 @@ use sim_core::proxy::traefik::labels::TraefikLabels;
 
 use crate::findings::reach::{full_name, is_private, networks};
 use crate::findings::{Evidence, Finding, Kind, Level, Topic};
-use from_stack::inputs::Neighbour;
-use from_stack::inputs::assumed::polling_kind;
-use from_stack::words::{key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "proxy-in-other-stack",

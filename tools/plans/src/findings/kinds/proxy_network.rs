@@ -1,4 +1,6 @@
 //! The proxy has a route to a service, and uses an address that it cannot reach.
+use from_stack::inputs::assumed;
+use from_stack::words::list_with;
 use sim_core::kernel::SortIndirect;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::setup::ProxyKind;
@@ -10,8 +12,6 @@ use sim_core::proxy::{INGRESS, RouteKind};
 
 use crate::findings::reach::{self, LabelPlace, Layout, Proxy, Routed, is_private, listening, networks};
 use crate::findings::{Failing, Finding, Kind, Level, Statement, Topic, claim};
-use from_stack::inputs::assumed;
-use from_stack::words::list_with;
 
 pub(crate) const KIND: Kind = Kind {
     code: "proxy-network",

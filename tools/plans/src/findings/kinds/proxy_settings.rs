@@ -1,6 +1,8 @@
 //! The proxy itself cannot work, or takes away something that the labels of other stacks may need.
 mod providers;
 
+use from_stack::specs::asks_for_role;
+use from_stack::words::list;
 use reports::proxy_sentence;
 use scenarios::known_images;
 use scenarios::suggest::closest;
@@ -15,8 +17,6 @@ use crate::findings::reach::{
     self, LabelPlace, Layout, Proxy, full_name, is_private, mentions, networks, variable,
 };
 use crate::findings::{Finding, Kind, Level, Statement, Topic, claim, commands};
-use from_stack::specs::asks_for_role;
-use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "proxy-settings",

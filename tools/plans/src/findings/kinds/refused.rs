@@ -2,6 +2,10 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use from_stack::fields::{RENEWED, differences};
+use from_stack::inputs::Prepared;
+use from_stack::trial::{Action, Refusal, Runs, ServicePlan, full_name};
+use from_stack::words::{full_list, key, list, plain};
 use reports::counted;
 use scenarios::sites::published_ports;
 use sim_core::kernel::{SortedMap, SortedSet};
@@ -11,10 +15,6 @@ use sim_core::model::{FileSpec, PublishMode, ServiceSpec};
 
 use crate::findings::deployed::earlier_services;
 use crate::findings::{Finding, Kind, Level, Topic, how_often};
-use from_stack::fields::{RENEWED, differences};
-use from_stack::inputs::Prepared;
-use from_stack::trial::{Action, Refusal, Runs, ServicePlan, full_name};
-use from_stack::words::{full_list, key, list, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "refused",

@@ -1,8 +1,9 @@
 //! More than a few requests to a service fail.
-use super::outage::{is_meant_to_answer, outage};
-use crate::findings::{Finding, Kind, Level, Proof, Topic, causes, how_often};
 use from_stack::trial::{End, RequestLoss, Runs, ServiceOutcome, ServicePlan};
 use from_stack::words::span;
+
+use super::outage::{is_meant_to_answer, outage};
+use crate::findings::{Finding, Kind, Level, Proof, Topic, causes, how_often};
 
 pub(crate) const KIND: Kind = Kind {
     code: "requests-lost",

@@ -1,6 +1,7 @@
 //! An update fails and is undone.
-use crate::findings::{Finding, Kind, Level, Proof, Topic, rollout};
 use from_stack::trial::{End, Runs, ServiceOutcome, ServicePlan};
+
+use crate::findings::{Finding, Kind, Level, Proof, Topic, rollout};
 
 pub(crate) const KIND: Kind = Kind {
     code: "rolled-back",

@@ -1,4 +1,6 @@
 //! A route that worked is gone, or now depends on something that the plan cannot check. That may be intended.
+use from_stack::specs::replicas;
+use from_stack::words::list;
 use sim_core::kernel::SortedSet;
 use sim_core::model::setup::RequestUrl;
 use sim_core::proxy::traefik::keys::{ENABLE, Section};
@@ -6,8 +8,6 @@ use sim_core::proxy::{DeclaredRoute, RouteKind};
 
 use crate::findings::reach::{self, LabelPlace, Layout, Routed, full_name};
 use crate::findings::{Finding, Kind, Level, Topic};
-use from_stack::specs::replicas;
-use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "route-changed",

@@ -1,4 +1,5 @@
 //! Several services use one name in their labels, or ask for the same requests.
+use from_stack::words::list;
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::ProxyProblem;
 use sim_core::model::setup::{ProxyKind, image_name};
@@ -7,7 +8,6 @@ use sim_core::proxy::{DeclaredRoute, RouteKind};
 
 use crate::findings::reach::{self, Layout, Routed, full_name};
 use crate::findings::{Failing, Finding, Kind, Level, Statement, Topic, claim};
-use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "route-conflict",

@@ -1,7 +1,8 @@
 //! A service that ran gets no replicas.
+use from_stack::specs::replicas;
+
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Finding, Kind, Level, Topic};
-use from_stack::specs::replicas;
 
 pub(crate) const KIND: Kind = Kind {
     code: "scaled-to-zero",

@@ -1,4 +1,5 @@
 //! Several tasks of a database, a cache or a broker answer to one name, and each has data of its own.
+use from_stack::words::key;
 use scenarios::profile::names::{has_store_image, has_word};
 use scenarios::profile::{Clue, Statement, data_of};
 use scenarios::sites::calls;
@@ -7,7 +8,6 @@ use sim_core::model::command::ServiceCreate;
 
 use crate::findings::configured::ConfiguredService;
 use crate::findings::{Finding, Kind, Level, Topic, claim, settings};
-use from_stack::words::key;
 
 pub(crate) const KIND: Kind = Kind {
     code: "separate-stores",

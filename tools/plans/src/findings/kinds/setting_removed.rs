@@ -1,12 +1,12 @@
 //! Settings that protect a service are gone, or environment variables have become empty.
+use from_stack::fields::Change;
+use from_stack::words::{list, variable_name};
 use reports::plural;
 use sim_core::model::ServiceSpec;
 
 use crate::findings::commands::disables_check;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Finding, Kind, Level, Topic};
-use from_stack::fields::Change;
-use from_stack::words::{list, variable_name};
 
 pub(crate) const KIND: Kind = Kind {
     code: "setting-removed",

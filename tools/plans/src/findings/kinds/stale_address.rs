@@ -1,4 +1,7 @@
 //! nginx or HAProxy keeps the addresses of tasks that the deployment replaces.
+use from_stack::inputs::config_files::{ConfigFile, hosts_in};
+use from_stack::specs::replicas;
+use from_stack::words::{grouped, list};
 use scenarios::known_images;
 use scenarios::profile::names::has_word;
 use scenarios::sites::calls::{self, Directory};
@@ -10,9 +13,6 @@ use crate::findings::commands::file_name;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::reach::{self, full_name, listening, share_network};
 use crate::findings::{Evidence, Finding, Kind, Level, Topic, claim};
-use from_stack::inputs::config_files::{ConfigFile, hosts_in};
-use from_stack::specs::replicas;
-use from_stack::words::{grouped, list};
 
 pub(crate) const KIND: Kind = Kind {
     code: "stale-address",

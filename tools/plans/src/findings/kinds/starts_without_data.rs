@@ -1,4 +1,6 @@
 //! A change of the mounts takes its data from a service.
+use from_stack::trial::End;
+use from_stack::words::{belongs, key, plain};
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::spec::Mount;
 use sim_core::model::{ServiceSpec, Storage};
@@ -7,8 +9,6 @@ use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::{DataMount, Place, contains, is_external, is_same_volume, mount_at};
 use crate::findings::versions::is_same_repository;
 use crate::findings::{Finding, Kind, Level, Topic, commands};
-use from_stack::trial::End;
-use from_stack::words::{belongs, key, plain};
 
 pub(crate) const KIND: Kind = Kind {
     code: "starts-without-data",

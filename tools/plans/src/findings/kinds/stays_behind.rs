@@ -1,6 +1,7 @@
 //! A service that the files no longer have keeps running.
-use crate::findings::{Finding, Kind, Level, Topic, claim};
 use from_stack::trial::{Action, ServicePlan};
+
+use crate::findings::{Finding, Kind, Level, Topic, claim};
 
 pub(crate) const KIND: Kind = Kind {
     code: "stays-behind",

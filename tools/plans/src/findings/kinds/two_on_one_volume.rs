@@ -1,4 +1,5 @@
 //! Several tasks of a service have the same data open.
+use from_stack::specs::{replicas, runs_once, starts_first};
 use sim_core::model::setup::SecondWriter;
 use sim_core::model::spec::Mount;
 use sim_core::model::{PublishMode, ServiceSpec, UpdateOrder};
@@ -8,7 +9,6 @@ use crate::findings::data::has_shown;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::DataMount;
 use crate::findings::{Finding, Kind, Level, Topic};
-use from_stack::specs::{replicas, runs_once, starts_first};
 
 pub(crate) const KIND: Kind = Kind {
     code: "two-on-one-volume",

@@ -1,10 +1,10 @@
 //! The file has what the service had before its last change.
+use from_stack::fields::Change;
+use from_stack::words::list;
 use sim_core::model::ObjectId;
 
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Finding, Kind, Level, Topic};
-use from_stack::fields::Change;
-use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "undoes-manual-change",

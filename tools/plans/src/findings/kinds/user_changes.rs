@@ -1,7 +1,8 @@
 //! A service gets another user, and its files keep their owner.
+use from_stack::words::plain;
+
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::{Finding, Kind, Level, Topic};
-use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "user-changes",

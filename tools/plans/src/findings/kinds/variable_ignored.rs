@@ -1,4 +1,6 @@
 //! A variable changes that an image reads only when it creates its data.
+use from_stack::dump::has_digest;
+use from_stack::words::list;
 use sim_core::model::ContainerSpec;
 use sim_core::model::setup::image_name;
 
@@ -7,8 +9,6 @@ use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::{Place, contains};
 use crate::findings::versions::printable_image;
 use crate::findings::{Finding, Kind, Level, Topic};
-use from_stack::dump::has_digest;
-use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "variable-ignored",

@@ -1,4 +1,6 @@
 //! A service lacks a variable that its image or its command needs.
+use from_stack::inputs::required;
+use from_stack::words::plain;
 use sim_core::DataNote;
 use sim_core::model::DataEvent;
 
@@ -6,8 +8,6 @@ use crate::findings::configured::ConfiguredService;
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::versions::printable_image;
 use crate::findings::{Finding, Kind, Level, Proof, Topic, claim, commands};
-use from_stack::inputs::required;
-use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "variable-missing",

@@ -1,12 +1,12 @@
 //! The name or the value of an environment variable looks like a mistake.
 use dumps::secrets::is_wrapped_line;
+use from_stack::words::{list, plain, variable_name};
 use scenarios::known_images::tag_of;
 use sim_core::kernel::SortedSet;
 
 use crate::findings::configured::ConfiguredService;
 use crate::findings::versions::{Version, printable_image};
 use crate::findings::{Finding, Kind, Level, Topic, claim, commands, settings};
-use from_stack::words::{list, plain, variable_name};
 
 pub(crate) const KIND: Kind = Kind {
     code: "variable-suspect",

@@ -1,8 +1,9 @@
 //! An image that is known not to work with the engines of the cluster.
+use from_stack::words::plain;
+
 use crate::findings::configured::ConfiguredService;
 use crate::findings::versions::printable_image;
 use crate::findings::{Finding, Kind, Level, Topic, known_versions, settings};
-use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "version-conflict",

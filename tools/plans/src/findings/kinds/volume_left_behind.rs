@@ -1,4 +1,9 @@
 //! Tasks that go, or may go, to another node than their data.
+use from_stack::inputs::assumed::{is_assumed, wanted};
+use from_stack::inputs::data_nodes::{CHECK_COPIES, REMOVED_NODE};
+use from_stack::specs::{names_node, replicas};
+use from_stack::trial::Runs;
+use from_stack::words::list;
 use sim_core::kernel::SortedSet;
 use sim_core::model::constraint::{Constraint, Operator};
 use sim_core::model::{ServiceSpec, Storage};
@@ -7,11 +12,6 @@ use crate::findings::deployed::{self, DeployedService};
 use crate::findings::origin::Origin;
 use crate::findings::places::{DataMount, is_external};
 use crate::findings::{Finding, Kind, Level, Topic, claim};
-use from_stack::inputs::assumed::{is_assumed, wanted};
-use from_stack::inputs::data_nodes::{CHECK_COPIES, REMOVED_NODE};
-use from_stack::specs::{names_node, replicas};
-use from_stack::trial::Runs;
-use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "volume-left-behind",

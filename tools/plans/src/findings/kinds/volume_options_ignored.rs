@@ -1,12 +1,12 @@
 //! A volume exists, and keeps the driver and the options with which it was created.
+use from_stack::inputs::assumed::has_wrong_driver;
+use from_stack::words::plain;
 use sim_core::model::LOCAL_DRIVER;
 use sim_core::model::spec::Mount;
 
 use crate::findings::deployed::{self, DeployedService};
 use crate::findings::places::{is_external, is_same_volume};
 use crate::findings::{Finding, Kind, Level, Topic};
-use from_stack::inputs::assumed::has_wrong_driver;
-use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "volume-options-ignored",

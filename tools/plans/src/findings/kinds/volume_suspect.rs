@@ -1,12 +1,12 @@
 //! A named volume has a driver that is not for volumes, or is mounted where a file is expected.
+use from_stack::inputs::assumed::has_wrong_driver;
+use from_stack::trial::{End, ServiceOutcome};
+use from_stack::words::plain;
 use sim_core::model::spec::{Mount, MountKind};
 use sim_core::model::unix_path;
 
 use crate::findings::configured::ConfiguredService;
 use crate::findings::{Finding, Kind, Level, Proof, Topic, claim, settings};
-use from_stack::inputs::assumed::has_wrong_driver;
-use from_stack::trial::{End, ServiceOutcome};
-use from_stack::words::plain;
 
 pub(crate) const KIND: Kind = Kind {
     code: "volume-suspect",

@@ -1,4 +1,6 @@
 //! Requests go to a port of a container on which its program does not listen.
+use from_stack::specs::{replicas, starts_first};
+use from_stack::words::list;
 use sim_core::kernel::SortedSet;
 use sim_core::model::TransportProtocol;
 use sim_core::model::command::ServiceCreate;
@@ -7,8 +9,6 @@ use sim_core::proxy::DeclaredPort;
 use crate::findings::reach::mentions::{self, Mention};
 use crate::findings::reach::{self, LabelPlace, Layout, Routed, full_name, listening};
 use crate::findings::{Failing, Finding, Kind, Level, Topic};
-use from_stack::specs::{replicas, starts_first};
-use from_stack::words::list;
 
 pub(crate) const KIND: Kind = Kind {
     code: "wrong-port",

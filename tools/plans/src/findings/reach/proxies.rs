@@ -1,4 +1,7 @@
 //! The proxies of a layout, and what each notices about the services whose labels are for it.
+use from_stack::inputs::labels;
+use from_stack::specs::replicas;
+use from_stack::words::Names;
 use scenarios::known_images;
 use scenarios::sites::label_proxy;
 use sim_core::kernel::{SortIndirect, SortedSet};
@@ -8,9 +11,6 @@ use sim_core::model::{ContainerSpec, Labels, ProxyProblem};
 use sim_core::proxy::{Declared, DeclaredPort, DeclaredRoute, Notice, ProxySettings, Reviewer, RouteKind};
 
 use super::{LabelPlace, Layout, full_name, networks};
-use from_stack::inputs::labels;
-use from_stack::specs::replicas;
-use from_stack::words::Names;
 
 /// A proxy that reads labels. A Traefik that may read those of containers is a second proxy with the same service.
 pub(crate) struct Proxy<'a> {

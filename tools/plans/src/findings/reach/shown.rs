@@ -1,10 +1,10 @@
 //! What the runs have shown about routes and calls that fail for good.
+use from_stack::trial::{Cause, DeclaredIn, Runs, WayOutcome};
+use from_stack::words::{key, plain};
 use scenarios::sites::Way;
 use sim_core::kernel::SortedMap;
 
 use crate::findings::{Finding, Proof, Witness, how_often};
-use from_stack::trial::{Cause, DeclaredIn, Runs, WayOutcome};
-use from_stack::words::{key, plain};
 
 /// A way whose requests fail for good in the run with `seed`.
 #[derive(Clone, Copy)]

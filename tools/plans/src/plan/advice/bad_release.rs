@@ -1,14 +1,14 @@
 //! What keeps a service answering if its new image is missing or broken.
 use advice::search::Verdict;
 use advice::{ServiceOption, Symptom};
+use from_stack::trial::{WhatIf, full_name};
+use from_stack::words::distinct;
 use sim_core::kernel::SortedMap;
 
 use super::confirm::{Goal, together};
 use super::files::Files;
 use super::remedy::{Drafter, Remedy, sets};
 use crate::findings::{Evidence, Finding, Setting};
-use from_stack::trial::{WhatIf, full_name};
-use from_stack::words::distinct;
 
 /// The fewest runs that a plan must be able to afford before it spends three more on advice against a bad release.
 const RUNS_MIN: usize = 6;

@@ -1,5 +1,7 @@
 //! The last trial of advice: the edited files are deployed, and all kinds of findings judge the result.
 use advice::search::{Measurement, Verdict, confirm};
+use from_stack::inputs::Prepared;
+use from_stack::trial::{Runs, ServiceOutcome, what_if};
 use sim_core::model::command::StackDeploy;
 
 use super::files::{Edited, Files, Patch, Unwritten};
@@ -7,8 +9,6 @@ use super::remedy::{Remedy, with_remedies};
 use super::search::{Found, Impact, impact, is_unmeasured, loss, seeds, tries, unresolved_if};
 use crate::findings::data::is_overlap;
 use crate::findings::{Advice, Evidence, Finding, Level, Topic};
-use from_stack::inputs::Prepared;
-use from_stack::trial::{Runs, ServiceOutcome, what_if};
 
 /// The most runs if a service is behind a proxy. Each has the polls at another time.
 const RUNS_BEHIND_PROXY_MAX: usize = 5;

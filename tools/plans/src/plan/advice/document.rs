@@ -67,7 +67,6 @@ impl<'a> StackDocument<'a> {
                     keys.pop();
                 }
             }
-            _ => hide(node, lines),
         }
     }
 

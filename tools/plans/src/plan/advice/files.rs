@@ -3,6 +3,8 @@ use std::cell::OnceCell;
 use std::sync::Arc;
 
 use dumps::secrets::may_be_shown;
+use from_stack::fields::differences;
+use from_stack::inputs::{Prepared, Question, read_stack};
 use scenarios::edit::document::ROOT;
 use scenarios::edit::editor::{Edit, New, Splice, Style, apply, put, quoted};
 use sim_core::model::command::{ServiceCreate, StackDeploy};
@@ -12,8 +14,6 @@ use stacks::{Client, StackFile};
 use super::diff;
 use super::document::StackDocument;
 use super::remedy::{Remedy, RemedySetting};
-use from_stack::fields::differences;
-use from_stack::inputs::{Prepared, Question, read_stack};
 
 /// The new files of a stack.
 pub(crate) struct Files<'a> {

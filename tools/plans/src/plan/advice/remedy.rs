@@ -4,6 +4,9 @@ use std::sync::Arc;
 use advice::repairs::repairs_for;
 use advice::rules::named::STOP_FIRST;
 use advice::{RULES, Rule, ServiceOption, SettingValue, Symptom};
+use from_stack::specs::{existing, replicas, starts_first};
+use from_stack::trial::{End, Runs};
+use from_stack::words::key;
 use scenarios::edit::editor::quoted;
 use scenarios::sites::{Route, Source, request_sources};
 use sim_core::kernel::SortIndirect;
@@ -12,9 +15,6 @@ use sim_core::model::{HostId, ServiceSpec};
 
 use crate::findings::Setting;
 use crate::fixes::{Circumstances, Fixed, Fixer, KnownCheck};
-use from_stack::specs::{existing, replicas, starts_first};
-use from_stack::trial::{End, Runs};
-use from_stack::words::key;
 
 /// Rules that are applied to a service together.
 #[derive(Clone)]

@@ -6,11 +6,11 @@ use std::sync::Arc;
 
 use advice::search::{Experiment, Subject, search};
 use advice::{Rule, ServiceOption, Symptom};
+use from_stack::inputs::Prepared;
+use from_stack::trial::{End, Runs, ServiceOutcome};
 use sim_core::kernel::{SimDuration, SortIndirect, SortedSet};
 
 use super::remedy::{Drafter, Remedy, sets, sets_label, with_remedies};
-use from_stack::inputs::Prepared;
-use from_stack::trial::{End, Runs, ServiceOutcome};
 
 /// The most runs with each remedy.
 const RUNS_MAX: usize = 3;

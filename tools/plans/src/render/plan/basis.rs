@@ -1,13 +1,13 @@
 //! The last lines: the inputs and the assumptions.
-use reports::{counted, plural};
-
-use crate::findings::{Finding, Level, Topic};
-use crate::plan::{Plan, merged};
 use from_stack::assumption::Assumption;
 use from_stack::inputs::shared_folders;
 use from_stack::inputs::shown::listing;
 use from_stack::inputs::stated::IGNORED_KEY;
 use from_stack::words::{Names, distinct, list, plain};
+use reports::{counted, plural};
+
+use crate::findings::{Finding, Level, Topic};
+use crate::plan::{Plan, merged};
 
 /// The most characters of the names of unknown values without details.
 const NAMES_WIDTH: usize = 45;

@@ -1,10 +1,11 @@
 //! The details of a plan: standing and accepted findings in full, what happens if something else goes wrong, and a run.
-use super::services::SERVICES_MAX;
-use super::{Detail, findings, fold};
-use crate::plan::Plan;
 use from_stack::trial::what_if::{ENDS_AT_ONCE, WhatIf};
 use from_stack::words::span;
 use reports::document::{Block, Language};
+
+use super::services::SERVICES_MAX;
+use super::{Detail, findings, fold};
+use crate::plan::Plan;
 
 /// The details, each part after an empty line.
 pub(super) fn of(report: &Plan, with_story: bool) -> Vec<Block> {

@@ -1,6 +1,9 @@
 //! Findings in full: each with its line in the file, its reasons, and what helps.
 use std::cmp::Reverse;
 
+use from_stack::trial::NodeReason;
+use from_stack::words::{grouped, list, plain, span};
+use reports::document::{self, Alert, Block, Document, Entry, Language, Region, Span};
 use reports::{counted, plural};
 use serde_json::json;
 use sim_core::kernel::SortIndirect;
@@ -10,9 +13,6 @@ use super::standing::by_kind;
 use crate::findings::{Advice, Finding, Kind, Level, Setting, Topic, in_words, kinds};
 use crate::plan::Plan;
 use crate::render::sarif::Rule;
-use from_stack::trial::NodeReason;
-use from_stack::words::{grouped, list, plain, span};
-use reports::document::{self, Alert, Block, Document, Entry, Language, Region, Span};
 
 /// How many groups of findings are printed in full without details, and how many findings of each.
 const GROUPS_MAX: usize = 15;

@@ -1,14 +1,14 @@
 //! A plan as JSON. Times are in nanoseconds from the deployment on.
+use from_stack::assumption::Assumption;
+use from_stack::fields::Field;
+use from_stack::trial::{NodeReason, RequestLoss, ServicePlan, WhatIf};
+use from_stack::words::distinct;
 use reports::formats::obstacles::breakdown_json;
 use reports::formats::sites::site_json;
 use serde_json::{Map, Value, json};
 
 use crate::findings::{Advice, Finding, Setting};
 use crate::plan::{Plan, PlanSet};
-use from_stack::assumption::Assumption;
-use from_stack::fields::Field;
-use from_stack::trial::{NodeReason, RequestLoss, ServicePlan, WhatIf};
-use from_stack::words::distinct;
 
 impl PlanSet {
     /// The plans as one JSON object, which has each under `plans`. For a single plan, it is that plan's object.

@@ -1,12 +1,12 @@
 //! The table of the services that change.
-use reports::{Tone, counted, plural};
-
-use super::Detail;
-use crate::plan::Plan;
 use from_stack::fields::{Change, Field, RENEWED};
 use from_stack::trial::{Action, End, Ending, ServicePlan};
 use from_stack::words::list;
 use reports::document::{self, Block, Span};
+use reports::{Tone, counted, plural};
+
+use super::Detail;
+use crate::plan::Plan;
 
 /// How many settings of a service are listed without details.
 const FIELDS_MAX: usize = 6;

@@ -1,4 +1,5 @@
 //! The sites of a stack in a few lines.
+use from_stack::words::{key, shortened};
 use reports::document::Block;
 use reports::locale::Locale;
 use reports::wording::sites::site_sentences;
@@ -6,7 +7,6 @@ use sim_core::kernel::{SortIndirect, SortedSet};
 
 use super::Detail;
 use crate::plan::Plan;
-use from_stack::words::{key, shortened};
 
 /// The most sites without details.
 const SITES_MAX: usize = 3;

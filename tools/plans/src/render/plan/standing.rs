@@ -1,12 +1,12 @@
 //! What is not news, in few words: the findings that any update has too, and what a bad release would do.
+use from_stack::trial::{ServicePlan, WhatIf, what_if};
+use from_stack::words::{distinct, full_list, grouped, list, span};
 use reports::{counted, plural};
 use sim_core::kernel::{SimDuration, SortIndirect};
 
 use super::summary::{ASSUMED_NODES, ASSUMED_TIMES};
 use crate::findings::{Finding, Setting, Topic, kinds, summarize_settings};
 use crate::plan::Plan;
-use from_stack::trial::{ServicePlan, WhatIf, what_if};
-use from_stack::words::{distinct, full_list, grouped, list, span};
 
 /// The most kinds of pre-existing findings that one part of the line names.
 const KINDS_MAX: usize = 3;

@@ -1,14 +1,14 @@
 //! The headings of plans, and the lines that sum them up.
+use from_stack::inputs::stated::HOW_TO_STATE;
+use from_stack::trial::{Action, End, Ending, ServicePlan};
+use from_stack::words::{full_list, list, plain, shortened, span, spans};
+use reports::document::Block;
 use reports::{counted, plural};
 
 use super::{Detail, findings, standing};
 use crate::findings::{Finding, Level, Topic, kinds};
 use crate::plan::further_trials::SINGLE_NODE;
 use crate::plan::{Plan, is_calm};
-use from_stack::inputs::stated::HOW_TO_STATE;
-use from_stack::trial::{Action, End, Ending, ServicePlan};
-use from_stack::words::{full_list, list, plain, shortened, span, spans};
-use reports::document::Block;
 
 /// What follows a figure that rests on times which no input gives.
 pub(super) const ASSUMED_TIMES: &str = "(assumed pull and start times)";

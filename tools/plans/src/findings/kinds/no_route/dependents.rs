@@ -1,4 +1,5 @@
 //! When Traefik skips a service, it also drops the routers of other services that use what its labels define.
+use from_stack::words::{Names, distinct, list, plain};
 use reports::plural;
 use sim_core::kernel::SortedSet;
 use sim_core::model::ProxyProblem::MissingReference;
@@ -6,7 +7,6 @@ use sim_core::model::ProxyProblem::MissingReference;
 use super::subject;
 use crate::findings::reach::{Layout, Routed, full_name};
 use crate::findings::{Failing, Finding};
-use from_stack::words::{Names, distinct, list, plain};
 
 /// The other services that refer to a definition of `owner` which the proxy misses, each with the name of the
 /// definition.

@@ -1,4 +1,5 @@
 //! A configuration file names a service, and the name does not lead there.
+use from_stack::inputs::SourceView;
 use scenarios::sites::calls::Directory;
 use sim_core::kernel::SortedSet;
 use sim_core::model::command::ServiceCreate;
@@ -6,7 +7,6 @@ use sim_core::model::command::ServiceCreate;
 use super::{Flaw, KIND, Mention, MentionCheck, share_network};
 use crate::findings::reach::{Layout, full_name};
 use crate::findings::{Finding, Level};
-use from_stack::inputs::SourceView;
 
 /// The findings about hosts in configuration files, each with the full names of the caller and the callee. They are
 /// warnings, as a program may not use all of a file.

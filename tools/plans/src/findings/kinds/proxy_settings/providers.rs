@@ -1,12 +1,12 @@
 //! Traefik's provider for Docker sees only the containers on its own node, and no labels of services.
+use from_stack::inputs::assumed::eligible;
+use from_stack::words::list;
 use sim_core::model::command::ServiceCreate;
 use sim_core::model::{ProxyProblem, ServiceMode};
 
 use super::{Flaw, ProxyCheck};
 use crate::findings::reach::{LabelPlace, Routed, full_name};
 use crate::findings::{Level, claim};
-use from_stack::inputs::assumed::eligible;
-use from_stack::words::list;
 
 impl ProxyCheck<'_> {
     /// Reports that the proxy lacks the provider for Swarm, if services need that or may.
