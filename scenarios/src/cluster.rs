@@ -58,7 +58,7 @@ pub use self::requests::Requests;
 pub use self::resident::Controller;
 pub use self::service::Service;
 pub use self::status::{NodeStatus, ServiceStatus, TaskStatus};
-use crate::scenario::commands_of;
+use crate::specs::commands_of;
 
 /// A span of whole seconds.
 #[must_use]

@@ -5,12 +5,9 @@ use std::sync::Arc;
 use reports::analysis::untested::{Untested, UntestedKind};
 use reports::locale::Locale;
 use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
-use sim_core::model::setup::Stimulus;
-use sim_core::model::{DockerCommand, Fault, HostId};
-use stacks::StackFile;
+use sim_core::model::{Fault, HostId};
 
-use crate::Scenario;
-use crate::source_file::{SourceFile, TextPosition};
+use crate::source_file::SourceFile;
 use crate::words::Words;
 use crate::yaml::YamlPosition;
 
@@ -136,23 +133,4 @@ impl Declared {
 #[must_use]
 pub fn generated_label(stack_file: &str) -> String {
     format!("<scenario generated from {stack_file}>")
-}
-
-/// Says that the user has no file with the text of a scenario. `label` names that text in the list of what runs have not tested,
-/// and `stack_files` are the files that it deploys, as the user has written and named them.
-pub fn mark_generated(scenario: &mut Scenario, label: String, stack_files: &[StackFile]) {
-    let mut files = Vec::new();
-    for StackFile { name, contents } in stack_files {
-        let text = String::from_utf8_lossy(contents);
-        files.push(Arc::new(SourceFile::new(name.clone(), &text, TextPosition::Whole)));
-    }
-    let mut stack_files = SortedMap::new();
-    for entry in &scenario.setup.timeline {
-        let Stimulus::Commands { commands, .. } = &entry.stimulus else { continue };
-        for command in commands.iter().filter(|command| matches!(*command.command, DockerCommand::Stack(_))) {
-            stack_files.insert(command.id.0, files.clone());
-        }
-    }
-    scenario.declared =
-        Arc::new(Declared { file: label, source: None, stack_files, ..Declared::clone(&scenario.declared) });
 }

@@ -3,6 +3,7 @@
 //! Names are already resolved; the runner checks the conditions. A condition is checked at one instant, and the time
 //! form determines which instants count.
 pub(crate) mod budget;
+mod expectation;
 pub(crate) mod objective;
 
 use std::fmt;
@@ -12,6 +13,7 @@ use sim_core::model::{
     Availability, CommandId, FailureCause, HostId, NodeState, TaskState, TrafficId, UpdateState,
 };
 
+pub use self::expectation::{Expectation, Judgement, Verdict};
 pub use self::objective::Objective;
 
 /// How many standalone containers with a label must run.

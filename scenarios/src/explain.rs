@@ -5,7 +5,7 @@ use sim_core::model::command::created::created_services;
 use sim_core::model::command::{DockerCommand, ServiceCommand, ServiceCreate, SpecChange};
 use sim_core::model::{ExplainRequest, ServiceMode, Slot};
 
-use crate::scenario::commands_of;
+use crate::specs::commands_of;
 use crate::{Scenario, suggest};
 
 /// A task that cannot exist in the scenario.

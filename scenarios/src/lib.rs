@@ -54,12 +54,12 @@ use docker_commands as docker;
 pub use docker_commands::{api, deploy_of_objects, shell, stack_deploy, suggest, units};
 pub use error::{CommandProblem, Location, NameKind, Problem, ScenarioError, ScenarioErrors};
 pub use expect::{
-    Bounds, ClusterCondition, CommandOutcome, ContainerCount, DataCondition, ExpectationSubject,
+    Bounds, ClusterCondition, CommandOutcome, ContainerCount, DataCondition, Expectation, ExpectationSubject,
     ManagerCondition, NodeCondition, Objective, Replica, RequestCount, ServiceCondition, TaskCondition,
     TaskName, TrafficCondition, When,
 };
 pub use explain::NoSuchTask;
 pub use parse::{BYTES_MAX, is_stack_file, keys, text_of};
-pub use scenario::{Expectation, Scenario, ScenarioOptions};
+pub use scenario::{Scenario, ScenarioOptions, mark_generated};
 pub use schema::json_schema;
 pub use stacks::limits;

@@ -1,4 +1,5 @@
 //! The constructors that take all steps up to a run: they read a text, resolve it, and play its scripts.
+mod assemble;
 mod scripts;
 
 use std::sync::Arc;

@@ -19,8 +19,7 @@ pub use self::data::{data_of, keeps_data};
 pub use self::migration::DIGEST_START;
 pub use self::origin::{local_image, local_paths};
 use crate::calls;
-use crate::scenario::commands_of;
-use crate::specs::services_of;
+use crate::specs::{commands_of, services_of};
 pub use crate::statements::{KEY, read_statements, unknown_keys};
 
 /// The profiles of some services, by their full names.

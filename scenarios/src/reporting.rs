@@ -4,10 +4,10 @@ use reports::analysis::sites::SiteList;
 use reports::{ExpectationResult, ExpectationStatus, Run, ScenarioInfo};
 use sim_core::kernel::SimTime;
 
-use crate::expect::{ExpectationSubject, When};
+use crate::expect::{Expectation, ExpectationSubject, When};
 use crate::runner::{Judgement, RunOutcome, Verdict};
+use crate::scenario::Scenario;
 pub use crate::scenario::describe;
-use crate::scenario::{Expectation, Scenario};
 pub use crate::source_map::places;
 
 /// A finished run as the input of reports. `info` comes from [`describe`], and `expectations` from [`expectations`].

@@ -38,7 +38,7 @@ pub use self::alike::{Alike, families};
 pub(crate) use self::condition::objectives;
 use self::progress::{RunState, ScenarioRun};
 use crate::cluster::{Cluster, Harness, RunFailure, Trial, without_replayed_commands};
-pub use crate::scenario::{Judgement, Verdict};
+pub use crate::expect::{Judgement, Verdict};
 use crate::{Scenario, load};
 
 /// With fewer facts, a run keeps them all even if it may omit repetitions.
@@ -209,6 +209,15 @@ pub fn run_for_story(scenario: &Scenario, options: RunOptions, observer: &mut dy
 }
 
 impl Harness {
+    /// Gives a scenario the programs of this harness, and the declarations that it lacks.
+    ///
+    /// # Errors
+    /// If a controller has no program, or no host.
+    #[doc(hidden)]
+    pub fn bind(&self, scenario: &mut Scenario) -> Result<(), RunFailure> {
+        self.declare_processes(&scenario.setup, &mut scenario.controllers, &mut scenario.programs)
+    }
+
     /// Runs a scenario to its end, and returns the cluster as it is then.
     ///
     /// # Errors

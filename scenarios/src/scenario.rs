@@ -1,21 +1,19 @@
-//! A scenario that is ready to run, its expectations, and their results.
+//! A scenario that is ready to run.
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use reports::ScenarioInfo;
 use reports::analysis::load_files::LoadSummary;
-use sim_core::kernel::{SimTime, SortedSet};
-use sim_core::model::setup::{Stimulus, TimelineEntry};
+use sim_core::kernel::{SimTime, SortedMap, SortedSet};
+use sim_core::model::setup::Stimulus;
 use sim_core::model::{CommandId, DockerCommand, Setup};
+use stacks::StackFile;
 
 use crate::cluster::processes::seam::SharedProgram;
 use crate::controllers::DeclaredController;
 use crate::declared::Declared;
-use crate::error::Location;
-use crate::expect::{
-    ClusterCondition, ContainerCount, ExpectationSubject, NodeCondition, Objective, ServiceCondition,
-    TrafficCondition, When,
-};
+use crate::expect::Expectation;
+use crate::source_file::{SourceFile, TextPosition};
 
 /// A scenario. All names are resolved and all units are integers, so it cannot be invalid any more.
 #[derive(Clone, Debug)]
@@ -63,91 +61,6 @@ pub struct ScenarioOptions {
     pub sets: Vec<(String, String)>,
     /// Another end. Later expectations are kept, but not reached.
     pub until: Option<SimTime>,
-}
-
-/// An expectation.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Expectation {
-    /// The instants that count.
-    pub when: When,
-    /// The subject and its conditions.
-    pub subject: ExpectationSubject,
-    /// The name of the site, if its objectives are those of a site. Its subject is then the service that answers for that site.
-    pub site: Option<String>,
-    /// The explanation by the author.
-    pub because: Option<String>,
-    /// Where it is written.
-    pub at: Location,
-}
-
-impl Expectation {
-    /// The service level objectives among its conditions.
-    pub fn objectives(&self) -> impl Iterator<Item = &Objective> {
-        let mut objectives = Vec::new();
-        if let ExpectationSubject::Service { conditions, .. } = &self.subject {
-            for condition in conditions {
-                if let ServiceCondition::Objective(objective) = condition {
-                    objectives.push(objective);
-                }
-            }
-        } else if let ExpectationSubject::Traffic { conditions, .. } = &self.subject {
-            for condition in conditions {
-                if let TrafficCondition::Objective(objective) = condition {
-                    objectives.push(objective);
-                }
-            }
-        }
-        objectives.into_iter()
-    }
-
-    /// The standalone containers that it counts, if they are its subject.
-    pub(crate) fn counted_containers(&self) -> Option<&ContainerCount> {
-        let ExpectationSubject::Cluster { conditions } = &self.subject else { return None };
-        if let [ClusterCondition::Containers(count)] = &conditions[..] { Some(count) } else { None }
-    }
-
-    /// True if it is about containers, data or objectives, which a fault or a command can change without changing a task.
-    pub(crate) fn looks_beyond_store(&self) -> bool {
-        match &self.subject {
-            ExpectationSubject::Service { conditions, .. } => {
-                !conditions.iter().all(ServiceCondition::reads_store)
-            }
-            ExpectationSubject::Node { conditions, .. } => {
-                conditions.iter().any(|condition| matches!(condition, NodeCondition::Alive(_)))
-            }
-            ExpectationSubject::Cluster { .. } => self.counted_containers().is_some(),
-            ExpectationSubject::Traffic { conditions, .. } => conditions.iter().any(|condition| {
-                matches!(condition, TrafficCondition::Late(_) | TrafficCondition::Objective(_))
-            }),
-            ExpectationSubject::Task { .. } | ExpectationSubject::Command { .. } => false,
-        }
-    }
-}
-
-/// The result of an expectation.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Verdict {
-    /// It held.
-    Passed,
-    /// It did not hold.
-    Failed,
-    /// The run ended before it could be decided.
-    NotReached,
-}
-
-/// An expectation in words, and its result.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Judgement {
-    /// Where it is written.
-    pub at: Location,
-    /// The expectation: `at 29s, service web: running 6`.
-    pub expected: String,
-    /// The observed state, and since when. For a failure, what was expected instead: `expected no failed request, saw 131`.
-    pub seen: String,
-    /// The author's explanation.
-    pub because: Option<String>,
-    /// The result.
-    pub verdict: Verdict,
 }
 
 /// The description of a scenario. `label` names the file that it was read from.
@@ -223,11 +136,21 @@ impl Scenario {
     }
 }
 
-/// The docker commands of a timeline, in order.
-pub(crate) fn commands_of(timeline: &[TimelineEntry]) -> impl Iterator<Item = &DockerCommand> {
-    let commands = timeline.iter().flat_map(|entry| match &entry.stimulus {
-        Stimulus::Commands { commands, .. } => &commands[..],
-        Stimulus::Fault(_) | Stimulus::Healing { .. } | Stimulus::Traffic(_) | Stimulus::Note(_) => &[],
-    });
-    commands.map(|client| &*client.command)
+/// Says that the user has no file with the text of a scenario. `label` names that text in the list of what runs have not tested,
+/// and `stack_files` are the files that it deploys, as the user has written and named them.
+pub fn mark_generated(scenario: &mut Scenario, label: String, stack_files: &[StackFile]) {
+    let mut files = Vec::new();
+    for StackFile { name, contents } in stack_files {
+        let text = String::from_utf8_lossy(contents);
+        files.push(Arc::new(SourceFile::new(name.clone(), &text, TextPosition::Whole)));
+    }
+    let mut stack_files = SortedMap::new();
+    for entry in &scenario.setup.timeline {
+        let Stimulus::Commands { commands, .. } = &entry.stimulus else { continue };
+        for command in commands.iter().filter(|command| matches!(*command.command, DockerCommand::Stack(_))) {
+            stack_files.insert(command.id.0, files.clone());
+        }
+    }
+    scenario.declared =
+        Arc::new(Declared { file: label, source: None, stack_files, ..Declared::clone(&scenario.declared) });
 }

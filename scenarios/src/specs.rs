@@ -2,9 +2,8 @@
 
 use sim_core::kernel::SortedMap;
 use sim_core::model::command::{ServiceCommand, StackCommand};
+use sim_core::model::setup::{Stimulus, TimelineEntry};
 use sim_core::model::{DockerCommand, ServiceSpec, Setup};
-
-use crate::scenario::commands_of;
 
 /// Every spec that a service of a scenario has at the start or gets from a command.
 #[must_use]
@@ -49,4 +48,13 @@ pub(crate) fn specs_after(
     } else {
         Vec::new()
     }
+}
+
+/// The docker commands of a timeline, in order.
+pub(crate) fn commands_of(timeline: &[TimelineEntry]) -> impl Iterator<Item = &DockerCommand> {
+    let commands = timeline.iter().flat_map(|entry| match &entry.stimulus {
+        Stimulus::Commands { commands, .. } => &commands[..],
+        Stimulus::Fault(_) | Stimulus::Healing { .. } | Stimulus::Traffic(_) | Stimulus::Note(_) => &[],
+    });
+    commands.map(|client| &*client.command)
 }

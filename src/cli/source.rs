@@ -18,9 +18,9 @@ use std::sync::Arc;
 pub(crate) use from_stack::scenario::STATED_NODES;
 use plans::audit::year::Year;
 use reports::analysis::untested::{Untested, UntestedKind};
-use scenarios::declared::{generated_label, mark_generated};
+use scenarios::declared::generated_label;
 use scenarios::runner::RunOutcome;
-use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, lab, library};
+use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, lab, library, mark_generated};
 use sim_core::model::setup::Ties;
 use stacks::{Client, FileError, StackFile};
 

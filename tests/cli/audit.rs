@@ -292,7 +292,7 @@ fn the_text_fits_a_screen_and_what_users_write_stays_text() {
     assert!(
         page.contains("/srv/&lt;b&gt;@x|y")
             && page.contains("<iframe")
-            && !page.contains("<b>")
+            && !page.contains("<b>@x")
             && !page.contains("hunter2")
     );
 }

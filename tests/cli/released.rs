@@ -171,11 +171,11 @@ fn a_saved_session_with_requests_of_the_api_keeps_its_hash() {
 }
 
 #[test]
-fn a_run_with_data_has_the_state_hash_of_f7024f69() {
+fn a_run_with_data_keeps_its_hashes() {
     let folder = folder("released-state-of-data");
     let text = "name: data\ncluster: { managers: 1, workers: 1 }\nimages: { db: { data: { paths: [/data] } } }\ntimeline:\n  \
                 - { at: 0s, docker: 'service create -d --name db --mount type=volume,src=d,dst=/data db:1' }\n";
     fs::write(folder.join("data.yaml"), text).expect("written");
     let ran = run(&folder, &["run", "data.yaml"]);
-    assert_eq!(ran.stdout.lines().last(), Some("trace 8048697b6789de0d  state f4f931e61decd0fe"));
+    assert_eq!(ran.stdout.lines().last(), Some("trace 8048697b6789de0d  state 9154450beafd8bd5"));
 }

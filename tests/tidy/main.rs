@@ -53,7 +53,10 @@ const MODULES: &[(&str, Layers)] = &[
         ],
     ),
     ("reports/src/lib.rs", &[&["analysis"], &["wording"], &["formats"]]),
-    ("scenarios/src/lib.rs", &[&["file"], &["resolve"], &["cluster"], &["lab"], &["load"], &["runner"]]),
+    (
+        "scenarios/src/lib.rs",
+        &[&["file"], &["resolve"], &["cluster"], &["scenario"], &["lab"], &["load"], &["runner"]],
+    ),
     ("scenarios/from-stack/src/lib.rs", &[&["inputs"], &["trial"], &["scenario"]]),
     ("tools/plans/src/lib.rs", &[&["findings"], &["plan", "audit"], &["render"]]),
     (

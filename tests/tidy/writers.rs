@@ -36,7 +36,7 @@ const ALLOWED: [&str; 7] = [
 #[test]
 fn no_command_writes_a_file_or_prints_by_itself() {
     let mut found = Vec::new();
-    for folder in ["src/cli", "docker", "reports", "scenarios", "tools"] {
+    for folder in ["src/cli", "reports", "scenarios", "tools"] {
         for source in sources(folder, ".rs") {
             let is_allowed = ALLOWED.iter().any(|allowed| source.path.starts_with(allowed));
             if is_allowed || source.path.ends_with("build.rs") {

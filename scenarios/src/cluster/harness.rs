@@ -16,7 +16,7 @@ use super::controller::{ARE_VALID, ClosureController, SentCommands};
 use super::deadline::Deadline;
 use super::invariant::{ClaimKind, Invariant};
 use super::{Claim, Cluster, Controller, InvariantFailure, QueryError};
-use crate::scenario::{Judgement, Verdict};
+use crate::expect::{Judgement, Verdict};
 
 /// The name of generated scenarios. They differ in their number of services, so a test may ask for one that some lack.
 pub const GENERATED: &str = "generated-case";

@@ -12,7 +12,7 @@ use sim_core::kernel::{SimDuration, SimTime};
 pub use self::access::EngineAccess;
 use self::hosted::{Context, Hosted};
 use super::{Cluster, Watcher};
-use crate::Scenario;
+use crate::controllers::DeclaredController;
 
 /// The exit codes with which a shell says that it cannot run a command.
 const CANNOT_RUN: [i32; 2] = [126, 127];
@@ -42,11 +42,15 @@ impl Processes {
 impl Cluster {
     /// Starts a process for each declared controller that has a program. The cluster must be at time zero, and keep its facts.
     #[doc(hidden)]
-    pub fn start_processes(&mut self, scenario: &Scenario) {
+    pub fn start_processes(
+        &mut self,
+        controllers: &[DeclaredController],
+        programs: &[(String, seam::SharedProgram)],
+    ) {
         let setup = self.simulation.view().setup();
         let (mut running, mut logs) = (Vec::new(), Vec::new());
-        for declared in &scenario.controllers {
-            let program = scenario.programs.iter().find(|(name, _)| *name == declared.name);
+        for declared in controllers {
+            let program = programs.iter().find(|(name, _)| *name == declared.name);
             let Some((name, seam::SharedProgram(program))) = program else { continue };
             let host = setup.hosts[declared.host].name.clone();
             let mut log = ControllerLog { name: name.clone(), host, ..ControllerLog::default() };

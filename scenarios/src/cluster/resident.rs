@@ -6,7 +6,6 @@ use sim_core::model::Setup;
 
 use super::processes::seam::SharedProgram;
 use super::{Harness, RunFailure};
-use crate::Scenario;
 use crate::controllers::DeclaredController;
 use crate::declared::POLICY_SUBJECT;
 use crate::edit::{self, yaml};
@@ -88,13 +87,13 @@ impl Harness {
         !self.processes.is_empty()
     }
 
-    /// Gives a scenario the programs of this harness, and the declarations that it lacks.
-    ///
-    /// # Errors
-    /// If a controller has no program, or no host.
-    #[doc(hidden)]
-    pub fn bind(&self, scenario: &mut Scenario) -> Result<(), RunFailure> {
-        let Scenario { setup, controllers: declared, programs, .. } = scenario;
+    /// [`Harness::bind`] on the parts of a scenario.
+    pub(crate) fn declare_processes(
+        &self,
+        setup: &Setup,
+        declared: &mut Vec<DeclaredController>,
+        programs: &mut Vec<(String, SharedProgram)>,
+    ) -> Result<(), RunFailure> {
         if let Some(DeclaredController { name, at, .. }) =
             declared.iter().find(|wanted| self.processes.iter().all(|given| given.name != wanted.name))
         {

@@ -1,7 +1,5 @@
 //! Known images for the services of a stack, which get them without asking.
 
-use reports::analysis::untested::Untested;
-use reports::locale::Locale;
 use serde_json::{Map, Value, json};
 use sim_core::kernel::SortedMap;
 use sim_core::model::image::ImageReference;
@@ -12,11 +10,9 @@ use sim_core::model::{ContainerSpec, HostId, ServiceSpec, Setup, TransportProtoc
 use super::fit::{Usage, data_paths, last_check};
 use super::like::normalize_keys;
 use super::{KnownImage, expand, of_reference, tag_of, texts};
-use crate::declared::{Declared, DeclaredImage};
 use crate::error::ScenarioErrors;
 use crate::source::SourceText;
-use crate::yaml::{self, YamlValue};
-use crate::{edit, parse, resolve, untested};
+use crate::{edit, parse, resolve};
 
 /// The most images that the sentence about them names.
 const NAMED_MAX: usize = 12;
@@ -39,24 +35,7 @@ impl ImagesFile {
         entries.into_iter().collect()
     }
 
-    /// The entries that apply to none of the `used` references, but resemble one that has no entry. The file may describe the images
-    /// of many stacks, so its other unused entries are no mistakes.
-    #[must_use]
-    pub fn untested(&self, used: &[String]) -> Vec<Untested> {
-        let root = yaml::load(&self.text).unwrap_or_default();
-        let Some(YamlValue::Table(written)) = root.get("images").map(|images| &images.value) else {
-            return Vec::new();
-        };
-        let mut declared = Declared { file: self.name.clone(), ..Declared::default() };
-        for ((key, entry), (written, _)) in self.entries().into_iter().zip(written) {
-            let is_optional = entry["allow_no_effect"] == "true";
-            declared.images.push(DeclaredImage { key, position: written.at, is_optional, hosts: Vec::new() });
-        }
-        let used: Vec<&str> = used.iter().map(String::as_str).collect();
-        declared.worded(untested::images::misspelt(&declared, &used), Locale::ENGLISH)
-    }
-
-    /// Gives a set-up the images of the file, with all that they add to its extensions. `like` is fitted to the services.
+    /// Gives a set-up the images of the file, with all that they say about programs. `like` is fitted to the services.
     /// Calls between services are left out, because they refer to requests of the file. Hosts are matched by name.
     ///
     /// # Errors

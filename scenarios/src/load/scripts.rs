@@ -6,12 +6,13 @@ use sim_core::model::setup::{Exchange, Printed, Stimulus};
 use sim_core::model::{HostId, ObjectId, Setup};
 use stacks::Client;
 
+use super::assemble::{Unplayed, assemble};
 use crate::declared::{Declared, DeclaredCommand, DeclaredFault, DeclaredTraffic};
 use crate::error::{Problem, ScenarioError, ScenarioErrors};
 use crate::file::ScenarioFile;
 use crate::generated;
 use crate::lab::{Player, Wording};
-use crate::resolve::{ScriptEntry, Scripts, Unplayed, kubernetes, parameters, resolve};
+use crate::resolve::{ScriptEntry, Scripts, kubernetes, parameters};
 use crate::scenario::{Scenario, ScenarioOptions};
 use crate::source::SourceText;
 use crate::yaml::YamlPosition;
@@ -27,16 +28,16 @@ pub(super) fn resolve_and_play(
     client: &Client<'_>,
 ) -> Result<Scenario, ScenarioErrors> {
     if file.timeline.iter().all(|entry| entry.value.script.is_none()) {
-        return Ok(resolve(file, source, options, client, Scripts::NONE)?.scenario);
+        return Ok(assemble(file, source, options, client, Scripts::NONE)?.scenario);
     }
-    let first = resolve(file, source, options, client, Scripts::Unplayed)?;
+    let first = assemble(file, source, options, client, Scripts::Unplayed)?;
     let mut player = play(&first, client);
     check(&player, &first.scripts, source)?;
     let all = player.cluster().simulation().view().setup().hosts.iter();
     let hosts: Vec<(String, HostId)> = all.map(|(id, host)| (host.name.clone(), id)).collect();
     let played =
         Scripts::Played { services: &player.shell.created, hosts: &hosts, end: player.cluster().now() };
-    let second = resolve(file, source, options, client, played)?;
+    let second = assemble(file, source, options, client, played)?;
     // The target of requests can be the alias of a service that a script creates.
     if second.scenario.setup.traffic != first.scenario.setup.traffic {
         player = play(&second, client);

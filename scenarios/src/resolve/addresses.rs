@@ -23,7 +23,7 @@ pub(super) struct Addresses {
 
 impl Addresses {
     /// The addresses at the start.
-    pub(super) fn of(cluster: &ResolvedCluster) -> Self {
+    pub(crate) fn of(cluster: &ResolvedCluster) -> Self {
         Addresses {
             names: cluster.names.hosts.clone(),
             owners: cluster.names.addresses.clone(),
@@ -51,7 +51,7 @@ impl Addresses {
     }
 
     /// Reports addresses that two hosts have. Hosts can exchange theirs at the same time.
-    pub(super) fn check(&self, reader: &mut Reader<'_>) {
+    pub(crate) fn check(&self, reader: &mut Reader<'_>) {
         for (time, owner, place) in &self.taken {
             if !self.changes.contains(&(*time, *owner)) {
                 let problem = Problem::Contradiction("another host has this address");

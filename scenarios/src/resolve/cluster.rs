@@ -22,18 +22,18 @@ const ZONE: &str = "default";
 
 /// Hosts, zones and links with their names.
 #[derive(Debug, Default)]
-pub(super) struct ResolvedCluster {
-    pub(super) start: Start,
-    pub(super) hosts: IdMap<HostId, HostSetup>,
-    pub(super) zones: IdMap<ZoneId, String>,
-    pub(super) links: Vec<LinkSetup>,
-    pub(super) names: PlaceNames,
+pub(crate) struct ResolvedCluster {
+    pub(crate) start: Start,
+    pub(crate) hosts: IdMap<HostId, HostSetup>,
+    pub(crate) zones: IdMap<ZoneId, String>,
+    pub(crate) links: Vec<LinkSetup>,
+    pub(crate) names: PlaceNames,
     /// How often each name stands in a list of names.
     listed: SortedMap<String, usize>,
     has_too_many_hosts: bool,
 }
 
-pub(super) fn resolve(
+pub(crate) fn resolve(
     reader: &mut Reader<'_>,
     file: &Spanned<ClusterFile>,
     settings: &Settings,

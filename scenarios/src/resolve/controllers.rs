@@ -110,7 +110,7 @@ pub(super) fn add_interrupt(
 }
 
 /// Reports what rules out controllers. `is_played_beforehand` is true if a part of the timeline is worked out before the run.
-pub(super) fn check(
+pub(crate) fn check(
     reader: &mut Reader<'_>,
     controllers: &[DeclaredController],
     is_played_beforehand: bool,
@@ -136,7 +136,7 @@ pub(super) fn check(
 }
 
 /// Lists what a counterexample needs as not tested. A harness that has it takes the entry away.
-pub(super) fn counterexample(reader: &mut Reader<'_>, file: &Spanned<CounterexampleFile>) {
+pub(crate) fn counterexample(reader: &mut Reader<'_>, file: &Spanned<CounterexampleFile>) {
     let CounterexampleFile { claim, at, policy } = &file.value;
     let line = file.at.line;
     let time = reader.given(at, "at", Reader::time);

@@ -24,7 +24,7 @@ use crate::yaml::{YamlNode, YamlValue};
 /// The hint for a spec that cannot be read.
 const AS_INSPECTED: &str = "write it as `docker inspect` shows it, with the same names";
 
-pub(super) fn resolve(
+pub(crate) fn resolve(
     reader: &mut Reader<'_>,
     file: &ClusterFile,
     cluster: &ResolvedCluster,

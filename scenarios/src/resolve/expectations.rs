@@ -26,7 +26,7 @@ use crate::file::{self, ExpectationFile, NumberOrBounds, TextOrTable};
 use crate::yaml::Spanned;
 pub(super) use words::task_name;
 
-pub(super) fn resolve(
+pub(crate) fn resolve(
     reader: &mut Reader<'_>,
     files: &[Spanned<ExpectationFile>],
     cluster: &ResolvedCluster,

@@ -70,9 +70,9 @@ enum LinkKind {
 pub(super) struct Target {
     /// The key of the kind of fault.
     pub(super) kind: &'static str,
-    pub(super) name: String,
+    pub(crate) name: String,
     /// None for a task, a registry or an image.
-    pub(super) place: Option<Place>,
+    pub(crate) place: Option<Place>,
 }
 
 /// The targets of a fault, without duplicates. Those of a fault of links are the places of its first side.
@@ -99,7 +99,7 @@ pub(super) fn targets(reader: &mut Reader<'_>, file: &Spanned<FaultFile>, names:
 }
 
 /// Reads a fault. With `only`, it applies to that one of its [`targets`].
-pub(super) fn resolve(
+pub(crate) fn resolve(
     reader: &mut Reader<'_>,
     file: &Spanned<FaultFile>,
     names: &PlaceNames,

@@ -26,7 +26,7 @@ use crate::yaml::Spanned;
 /// The word for no hosts.
 const NONE: &str = "none";
 
-pub(super) fn resolve(
+pub(crate) fn resolve(
     reader: &mut Reader<'_>,
     table: &NamedTable<Spanned<ImageFile>>,
     unlisted: ImageProfile,

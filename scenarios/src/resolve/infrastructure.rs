@@ -46,7 +46,7 @@ pub(super) fn closed_ports(reader: &mut Reader<'_>, file: &FaultFile) -> ClosedP
 }
 
 /// Reports the blocked ports that no swarm uses. Call it when all commands are known.
-pub(super) fn check_data_path_ports(reader: &mut Reader<'_>) {
+pub(crate) fn check_data_path_ports(reader: &mut Reader<'_>) {
     let used = data_path_ports(reader);
     for (port, at) in std::mem::take(&mut reader.blocked_ports) {
         if !used.contains(&port) {
@@ -110,7 +110,7 @@ pub(super) fn token_lifetime(
 
 /// The settings for the networks of a swarm.
 #[derive(Debug, Default)]
-pub(super) struct NetworkSettings {
+pub(crate) struct NetworkSettings {
     networking: SwarmNetworking,
     /// The place of the last one that was given.
     at: Option<Location>,
@@ -118,7 +118,7 @@ pub(super) struct NetworkSettings {
 
 impl NetworkSettings {
     /// Applies those that a table has.
-    pub(super) fn read(&mut self, reader: &mut Reader<'_>, file: &SettingsFile) {
+    pub(crate) fn read(&mut self, reader: &mut Reader<'_>, file: &SettingsFile) {
         let NetworkSettings { networking, at: last } = self;
         reader.given(&file.data_path_port, "data_path_port", |reader, text, at| {
             networking.data_path_port = u16::try_from(reader.number(text, at, "port", u16::MAX.into())?).ok();
@@ -140,7 +140,7 @@ impl NetworkSettings {
     }
 
     /// Checks them together, and puts them into the set-up.
-    pub(super) fn keep(self, reader: &mut Reader<'_>, cluster: &ResolvedCluster) {
+    pub(crate) fn keep(self, reader: &mut Reader<'_>, cluster: &ResolvedCluster) {
         let NetworkSettings { networking, at: Some(at) } = self else { return };
         let nodes = cluster.hosts.values().filter(|host| host.part != SwarmPart::None).count();
         let ingress = networking.ingress_at_start(nodes);

@@ -14,7 +14,7 @@ use crate::yaml::Spanned;
 pub(super) const PREFIX: &str = "kubernetes.";
 
 /// The settings of the file, with those from the command line.
-pub(super) fn resolve(
+pub(crate) fn resolve(
     reader: &mut Reader<'_>,
     file: Option<&KubernetesFile>,
     sets: &[(String, String)],

@@ -9,7 +9,7 @@ use crate::limits;
 const QUICK_ANSWER: SimDuration = SimDuration::from_millis(1);
 
 /// Reports the first source with which the total exceeds a limit. Requests after `until` are never sent.
-pub(super) fn check(reader: &mut Reader<'_>, timeline: &ResolvedTimeline, until: SimTime) {
+pub(crate) fn check(reader: &mut Reader<'_>, timeline: &ResolvedTimeline, until: SimTime) {
     let limit_of_run =
         if reader.setup.fast_forward.is_some() { &limits::FAST_FORWARD_REQUESTS } else { &limits::REQUESTS };
     let mut clients = 0_u64;

@@ -18,9 +18,9 @@ pub(super) const GROUPS: [&str; 5] = [ALL, "managers", "workers", "zones", "lead
 
 /// All hosts and zones by name and by address.
 #[derive(Debug, Default)]
-pub(super) struct PlaceNames {
-    pub(super) hosts: SortedMap<String, HostId>,
-    pub(super) zones: SortedMap<String, ZoneId>,
+pub(crate) struct PlaceNames {
+    pub(crate) hosts: SortedMap<String, HostId>,
+    pub(crate) zones: SortedMap<String, ZoneId>,
     pub(super) addresses: SortedMap<String, HostId>,
     /// The zone of each host, in order.
     pub(super) zone_of: Vec<ZoneId>,
@@ -30,7 +30,7 @@ pub(super) struct PlaceNames {
 
 impl PlaceNames {
     /// The hosts and zones of a running cluster.
-    pub(super) fn of(setup: &Setup) -> Self {
+    pub(crate) fn of(setup: &Setup) -> Self {
         let hosts = || setup.hosts.iter();
         PlaceNames {
             hosts: hosts().map(|(id, host)| (host.name.clone(), id)).collect(),
@@ -53,7 +53,7 @@ impl PlaceNames {
     }
 
     /// The name of a host or zone.
-    pub(super) fn name(&self, place: Place) -> String {
+    pub(crate) fn name(&self, place: Place) -> String {
         let name = match place {
             Place::Host(LEADER) => return "leader".to_owned(),
             Place::Host(host) => self.hosts.iter().find(|(_, other)| **other == host).map(|(name, _)| name),
@@ -63,7 +63,7 @@ impl PlaceNames {
     }
 
     /// All hosts in order.
-    pub(super) fn all(&self) -> impl Iterator<Item = HostId> {
+    pub(crate) fn all(&self) -> impl Iterator<Item = HostId> {
         (0..self.zone_of.len()).map(|index| HostId(index as u32))
     }
 

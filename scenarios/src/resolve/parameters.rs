@@ -16,7 +16,7 @@ use crate::words::{Words, words};
 /// An error in a substitution.
 #[derive(Debug)]
 pub(super) struct FillError {
-    pub(super) problem: Problem,
+    pub(crate) problem: Problem,
     /// The wrong part of the text.
     pub(super) part: String,
     pub(super) help: String,
@@ -31,7 +31,7 @@ impl From<Exceeded> for FillError {
 }
 
 /// The parameters of the file, with the values from `--set`.
-pub(super) fn resolve(
+pub(crate) fn resolve(
     reader: &mut Reader<'_>,
     params: &NamedTable<YamlText>,
     sets: &[(String, String)],
@@ -139,7 +139,7 @@ pub(crate) fn references(text: &str) -> Vec<&str> {
 }
 
 /// Declares the parameters that no value uses, not even through other parameters. Call it when all values are read.
-pub(super) fn declare_unused(reader: &mut Reader<'_>, params: &NamedTable<YamlText>) {
+pub(crate) fn declare_unused(reader: &mut Reader<'_>, params: &NamedTable<YamlText>) {
     let mut unused: SortedMap<&str, &YamlText> =
         params.0.iter().map(|(name, value)| (name.value.as_str(), value)).collect();
     let mut used: Vec<&str> = reader.used_parameters.iter().map(String::as_str).collect();

@@ -22,24 +22,24 @@ pub(super) const HERE: &str = "";
 
 /// Reads values and collects errors.
 #[derive(Debug)]
-pub(super) struct Reader<'a> {
+pub(crate) struct Reader<'a> {
     source: &'a SourceText<'a>,
     /// The path of the value that is being read, such as `/timeline/3`. Keys are relative to it.
     pointer: String,
-    pub(super) parameters: BTreeMap<String, String>,
+    pub(crate) parameters: BTreeMap<String, String>,
     /// The bytes that parameters have expanded to.
     pub(super) expansion: Budget,
     /// The parameters that were changed on the command line.
-    pub(super) sets: Vec<(String, String)>,
-    pub(super) errors: Vec<ScenarioError>,
+    pub(crate) sets: Vec<(String, String)>,
+    pub(crate) errors: Vec<ScenarioError>,
     /// The parts of the set-up to which many sections add, as far as they are read.
-    pub(super) setup: Setup,
+    pub(crate) setup: Setup,
     /// How the load files were read.
-    pub(super) load_files: Vec<Arc<LoadSummary>>,
+    pub(crate) load_files: Vec<Arc<LoadSummary>>,
     /// The data path ports that commands have chosen.
     pub(super) data_path_ports: Vec<u16>,
     /// The inputs read so far, with their lines.
-    pub(super) declared: Declared,
+    pub(crate) declared: Declared,
     /// The parameters that values read so far refer to.
     pub(super) used_parameters: SortedSet<String>,
     /// The blocked ports that have to be data path ports, each with its place.
@@ -51,7 +51,7 @@ pub(super) struct Reader<'a> {
 }
 
 impl<'a> Reader<'a> {
-    pub(super) fn new(source: &'a SourceText<'a>) -> Self {
+    pub(crate) fn new(source: &'a SourceText<'a>) -> Self {
         Reader {
             source,
             pointer: String::new(),
@@ -71,7 +71,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Adds an error, unless it only follows from an earlier one.
-    pub(super) fn fail(&mut self, at: Location, problem: Problem, help: impl Into<String>) {
+    pub(crate) fn fail(&mut self, at: Location, problem: Problem, help: impl Into<String>) {
         if let Problem::UnknownName { kind, name } = &problem
             && (self.is_undefined(name) || *kind == NameKind::Service && self.hides_services)
         {
@@ -122,7 +122,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Adds the error for input above a limit.
-    pub(super) fn exceed(&mut self, at: Location, exceeded: Exceeded) {
+    pub(crate) fn exceed(&mut self, at: Location, exceeded: Exceeded) {
         self.fail(at, Problem::Refused(exceeded.to_string()), exceeded.help());
     }
 
@@ -132,7 +132,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Remembers that a wrong entry, which has been reported, may have created any service.
-    pub(super) fn leave_services_undefined(&mut self) {
+    pub(crate) fn leave_services_undefined(&mut self) {
         self.hides_services = true;
     }
 
@@ -141,7 +141,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads what is below a key, an index, or a path such as `links/0`.
-    pub(super) fn within<T>(&mut self, key: impl Display, read: impl FnOnce(&mut Self) -> T) -> T {
+    pub(crate) fn within<T>(&mut self, key: impl Display, read: impl FnOnce(&mut Self) -> T) -> T {
         let inner = format!("{}/{key}", self.pointer);
         let outer = std::mem::replace(&mut self.pointer, inner);
         let value = read(self);
@@ -150,7 +150,7 @@ impl<'a> Reader<'a> {
     }
 
     /// The place of the value of a key.
-    pub(super) fn place(&self, position: YamlPosition, key: &str) -> Location {
+    pub(crate) fn place(&self, position: YamlPosition, key: &str) -> Location {
         let separator = if key == HERE { "" } else { "/" };
         self.source.location(position, &[&self.pointer, separator, key].concat())
     }
@@ -171,7 +171,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads a value, which may be optional. None if it is missing or invalid.
-    pub(super) fn given<'t, T>(
+    pub(crate) fn given<'t, T>(
         &mut self,
         text: impl Into<Option<&'t YamlText>>,
         key: &str,
@@ -187,7 +187,7 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads the values of a list, and leaves out those that are invalid.
-    pub(super) fn each<'t, T>(
+    pub(crate) fn each<'t, T>(
         &mut self,
         texts: impl IntoIterator<Item = &'t YamlText>,
         key: &str,
@@ -275,13 +275,13 @@ impl<'a> Reader<'a> {
     }
 
     /// Any text.
-    pub(super) fn text(&mut self, text: &str, _at: &Location) -> Option<String> {
+    pub(crate) fn text(&mut self, text: &str, _at: &Location) -> Option<String> {
         Some(text.to_owned())
     }
 
     /// A name without spaces and special characters. Docker knows the names of hosts, and accepts only Latin letters
     /// there; all other names may have the letters of any language.
-    pub(super) fn plain_name(&mut self, text: &str, at: &Location) -> Option<String> {
+    pub(crate) fn plain_name(&mut self, text: &str, at: &Location) -> Option<String> {
         let is_host = at.pointer.starts_with("/cluster/") && !at.pointer.ends_with("/zone");
         let is_letter = |c: char| if is_host { c.is_ascii_alphanumeric() } else { is_letter(c) };
         let is_plain = |c: char| is_letter(c) || matches!(c, '-' | '_' | '.');
@@ -334,12 +334,12 @@ impl<'a> Reader<'a> {
     }
 
     /// A time since the start.
-    pub(super) fn time(&mut self, text: &str, at: &Location) -> Option<SimTime> {
+    pub(crate) fn time(&mut self, text: &str, at: &Location) -> Option<SimTime> {
         Some(SimTime::ZERO + self.duration(text, at)?)
     }
 
     /// A whole number from zero to `max`; `what` is its meaning.
-    pub(super) fn number(&mut self, text: &str, at: &Location, what: &'static str, max: u64) -> Option<u64> {
+    pub(crate) fn number(&mut self, text: &str, at: &Location, what: &'static str, max: u64) -> Option<u64> {
         let is_number = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
         if !is_number {
             return self.invalid(
@@ -391,12 +391,12 @@ impl<'a> Reader<'a> {
 }
 
 /// How [`Reader::given`] reads a text, which is at this place.
-pub(super) trait Read<T>: Fn(&mut Reader<'_>, &str, &Location) -> Option<T> {}
+pub(crate) trait Read<T>: Fn(&mut Reader<'_>, &str, &Location) -> Option<T> {}
 
 impl<T, F: Fn(&mut Reader<'_>, &str, &Location) -> Option<T>> Read<T> for F {}
 
 /// Reads a [`Reader::number`].
-pub(super) fn number(what: &'static str, max: u64) -> impl Read<u64> {
+pub(crate) fn number(what: &'static str, max: u64) -> impl Read<u64> {
     move |reader, text, at| reader.number(text, at, what, max)
 }
 

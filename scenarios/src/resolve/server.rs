@@ -16,8 +16,8 @@ const SLOWER_MAX: u64 = 1_000_000;
 
 /// The calls of the programs of all images, with targets that are checked later.
 #[derive(Debug, Default)]
-pub(super) struct Calls {
-    pub(super) traffic: Vec<Traffic>,
+pub(crate) struct Calls {
+    pub(crate) traffic: Vec<Traffic>,
     pub(super) targets: Vec<TrafficTarget>,
 }
 

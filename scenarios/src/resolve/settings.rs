@@ -12,21 +12,21 @@ use crate::source::SourceText;
 
 /// The settings, and the default behaviour of images.
 #[derive(Debug, Default)]
-pub(super) struct ResolvedSettings {
-    pub(super) settings: Settings,
-    pub(super) image: ImageProfile,
-    pub(super) tie_seed: u64,
-    pub(super) evaluates_checks: bool,
-    pub(super) hosts_have_own_files: bool,
-    pub(super) fast_forward: Option<bool>,
-    pub(super) networks: super::infrastructure::NetworkSettings,
+pub(crate) struct ResolvedSettings {
+    pub(crate) settings: Settings,
+    pub(crate) image: ImageProfile,
+    pub(crate) tie_seed: u64,
+    pub(crate) evaluates_checks: bool,
+    pub(crate) hosts_have_own_files: bool,
+    pub(crate) fast_forward: Option<bool>,
+    pub(crate) networks: super::infrastructure::NetworkSettings,
 }
 
 /// What the name of a setting begins with on the command line: `--set settings.heartbeat=2s`.
 const PREFIX: &str = "settings.";
 
 /// The settings of the file, with those from the command line.
-pub(super) fn resolve(
+pub(crate) fn resolve(
     reader: &mut Reader<'_>,
     file: Option<&SettingsFile>,
     sets: &[(String, String)],
@@ -70,7 +70,7 @@ pub(super) fn apply_flags<T: FromNode>(
 }
 
 /// True if a name on the command line is that of a setting, and not of a parameter.
-pub(super) fn is_setting(name: &str) -> bool {
+pub(crate) fn is_setting(name: &str) -> bool {
     name.starts_with(PREFIX) || name.starts_with(super::kubernetes::PREFIX)
 }
 

@@ -7,7 +7,7 @@ use super::timeline::{self, ResolvedTimeline};
 use crate::error::{NameKind, Problem};
 use crate::file::{SiteFile, YamlText};
 
-pub(super) fn resolve(reader: &mut Reader<'_>, files: &[SiteFile], timeline: &ResolvedTimeline) -> SiteList {
+pub(crate) fn resolve(reader: &mut Reader<'_>, files: &[SiteFile], timeline: &ResolvedTimeline) -> SiteList {
     let mut sites = Vec::new();
     let mut names = SortedSet::new();
     for (index, file) in files.iter().enumerate() {

@@ -32,41 +32,41 @@ use crate::yaml::Spanned;
 
 /// The resolved timeline.
 #[derive(Debug, Default)]
-pub(super) struct ResolvedTimeline {
-    pub(super) entries: Vec<TimelineEntry>,
-    pub(super) command_names: BTreeMap<String, Vec<CommandId>>,
+pub(crate) struct ResolvedTimeline {
+    pub(crate) entries: Vec<TimelineEntry>,
+    pub(crate) command_names: BTreeMap<String, Vec<CommandId>>,
     /// Names of the services that commands create.
-    pub(super) services: SortedSet<String>,
+    pub(crate) services: SortedSet<String>,
     /// All traffic sources: those of the timeline first, then the calls of programs.
-    pub(super) traffic: Vec<Traffic>,
+    pub(crate) traffic: Vec<Traffic>,
     /// When each traffic source of the timeline starts, and its place.
     pub(super) traffic_starts: Vec<(SimTime, Location)>,
     /// The time and place of each entry.
-    pub(super) times: Vec<(SimTime, Location)>,
-    pub(super) scripts: Vec<ScriptEntry>,
+    pub(crate) times: Vec<(SimTime, Location)>,
+    pub(crate) scripts: Vec<ScriptEntry>,
     /// The controllers, with their interrupts.
-    pub(super) controllers: Vec<DeclaredController>,
+    pub(crate) controllers: Vec<DeclaredController>,
     /// The end of the last fault and the last traffic.
-    pub(super) last: SimTime,
+    pub(crate) last: SimTime,
     /// The faults that are not among the entries yet, because they depend on the seed.
-    pub(super) plan: FaultPlan,
+    pub(crate) plan: FaultPlan,
 }
 
 /// The services that no `docker` entry creates.
 #[derive(Clone, Copy)]
-pub(super) struct KnownServices<'a> {
-    pub(super) at_start: &'a ExistingObjects,
-    pub(super) of_scripts: &'a [ServiceCreate],
+pub(crate) struct KnownServices<'a> {
+    pub(crate) at_start: &'a ExistingObjects,
+    pub(crate) of_scripts: &'a [ServiceCreate],
 }
 
 /// The run for which a timeline is read.
 #[derive(Clone, Copy)]
-pub(super) struct PlannedRun<'a> {
-    pub(super) seed: u64,
+pub(crate) struct PlannedRun<'a> {
+    pub(crate) seed: u64,
     /// The time up to which entries repeat. None if the scenario does not state its end.
-    pub(super) end: Option<SimTime>,
+    pub(crate) end: Option<SimTime>,
     /// Has the files that entries refer to.
-    pub(super) client: &'a Client<'a>,
+    pub(crate) client: &'a Client<'a>,
 }
 
 /// Reads the entries in order.
@@ -111,7 +111,7 @@ struct Timeline<'a> {
     input_lines: BTreeMap<String, usize>,
 }
 
-pub(super) fn resolve(
+pub(crate) fn resolve(
     reader: &mut Reader<'_>,
     file: &ScenarioFile,
     cluster: &ResolvedCluster,

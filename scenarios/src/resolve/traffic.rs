@@ -31,14 +31,14 @@ pub(super) struct TrafficTarget {
     pub(super) service: String,
     pub(super) port: u16,
     pub(super) protocol: TransportProtocol,
-    pub(super) at: Location,
+    pub(crate) at: Location,
     /// The place of `host` or `path`, which only a proxy understands.
     pub(super) url_at: Option<Location>,
 }
 
 /// A traffic source of the timeline. The caller checks its name and target, because it knows all of them. Without
 /// `for`, it lasts for `rest_of_run`.
-pub(super) fn source(
+pub(crate) fn source(
     reader: &mut Reader<'_>,
     file: &Spanned<TrafficFile>,
     names: &PlaceNames,

@@ -179,7 +179,7 @@ impl<'a> RunState<'a> {
         if judge.asks_for_clients() {
             recorder.follow_clients(simulation);
         }
-        cluster.start_processes(scenario);
+        cluster.start_processes(&scenario.controllers, &scenario.programs);
         let hashed = hashed_times(scenario, options.hash_every_second);
         let stops = stops(scenario, &hashed, judge.asks_for_clients());
         RunState {

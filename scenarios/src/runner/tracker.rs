@@ -8,7 +8,7 @@ use super::observation::{Observation, Truth};
 use super::progress::Unmet;
 use super::{belief, coverage, support};
 use crate::declared::Reason;
-use crate::scenario::Verdict;
+use crate::expect::Verdict;
 use crate::words::{Words, words};
 use crate::{Expectation, ExpectationSubject, When};
 

@@ -1,5 +1,6 @@
 //! Entries of `images` that no container has used.
-use reports::analysis::untested::UntestedKind;
+use reports::analysis::untested::{Untested, UntestedKind};
+use reports::locale::Locale;
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::HostId;
 use sim_core::model::setup::by_image::{find_by_image, has_image_key, image_key};
@@ -7,9 +8,11 @@ use sim_core::model::setup::image_name;
 
 use super::Finished;
 use crate::declared::{Declared, DeclaredImage, Gap, Reason};
+use crate::known_images::ImagesFile;
 use crate::specs::services_of;
 use crate::suggest;
 use crate::words::{Words, words};
+use crate::yaml::{self, YamlValue};
 
 /// Finding a similar name compares an entry with every image, so only this many entries get one.
 const SUGGESTIONS_MAX: usize = 200;
@@ -74,7 +77,7 @@ pub(super) fn gaps(run: &Finished<'_>) -> Vec<Gap> {
 }
 
 /// The entries that apply to none of the references, but resemble one without an entry.
-pub(crate) fn misspelt(declared: &Declared, references: &[&str]) -> Vec<Gap> {
+fn misspelt(declared: &Declared, references: &[&str]) -> Vec<Gap> {
     let matches = Matches::new(declared, references);
     let mut gaps = Vec::new();
     for entry in required(declared).filter(|entry| matches.of(entry).is_empty()) {
@@ -155,4 +158,23 @@ pub(super) fn similar(key: &str, references: &[&str]) -> Option<String> {
 /// True for `localhost:5000/shop/api` and `shop/api`.
 fn has_prefix(long: &str, short: &str) -> bool {
     long.strip_suffix(short).is_some_and(|prefix| prefix.ends_with('/'))
+}
+
+impl ImagesFile {
+    /// The entries that apply to none of the `used` references, but resemble one that has no entry. The file may describe the images
+    /// of many stacks, so its other unused entries are no mistakes.
+    #[must_use]
+    pub fn untested(&self, used: &[String]) -> Vec<Untested> {
+        let root = yaml::load(&self.text).unwrap_or_default();
+        let Some(YamlValue::Table(written)) = root.get("images").map(|images| &images.value) else {
+            return Vec::new();
+        };
+        let mut declared = Declared { file: self.name.clone(), ..Declared::default() };
+        for ((key, entry), (written, _)) in self.entries().into_iter().zip(written) {
+            let is_optional = entry["allow_no_effect"] == "true";
+            declared.images.push(DeclaredImage { key, position: written.at, is_optional, hosts: Vec::new() });
+        }
+        let used: Vec<&str> = used.iter().map(String::as_str).collect();
+        declared.worded(misspelt(&declared, &used), Locale::ENGLISH)
+    }
 }

@@ -47,7 +47,7 @@ impl Play {
         let (mut scenario, mailbox) = (with_learner(level, &case), SharedMailbox::default());
         mailbox.bind(&mut scenario);
         let mut cluster = Harness::new().start(&scenario);
-        cluster.start_processes(&scenario);
+        cluster.start_processes(&scenario.controllers, &scenario.programs);
         let first_call = level.report_period();
         let mut play = Play {
             desired: Desired { replicas: case.replicas, version: 1 },

@@ -19,6 +19,7 @@ fn long_plan(services: usize) -> Plan {
             vec![format!("The reason of number {number} is its own, and takes many more words to explain.")];
         let mut own = finding.clone();
         (own.service, own.text, own.reasons) = (Some(name.clone()), text, reasons);
+        (own.is_new, own.level, own.at) = (true, plans::Level::Problem, None);
         plan.findings.push(own);
         plan.services.push(from_stack::trial::ServicePlan { name, ..service.clone() });
     }

@@ -8,7 +8,7 @@ cluster:
 images:
   example/web:1: { cached: none }
 timeline:
-  - { at: 0s, docker: "stack deploy -c /tmp/pin/web.yml pin" }
+  - { at: 0s, docker: "stack deploy -c ../../web.yml pin" }
   - { at: 11s, traffic: { name: users-of-web-8080, to: pin_web:8080, through: all, rate: 10/s, for: 30s } }
 sites:
   - { name: "port 8080", service: pin_web, data: [pin_web] }
