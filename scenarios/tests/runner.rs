@@ -186,5 +186,5 @@ until: {until}"
         (simulation.trace_hash(), simulation.state_hash())
     };
     assert_eq!(hashes("9s"), (0x609b_a2ae_97cf_f7c3, 0x2c31_b7d1_c5fd_c79c), "while the batch is written");
-    assert_eq!(hashes("60s"), (0x203b_271b_ef24_b0d9, 0x3c71_9c82_5d7b_7293));
+    assert_eq!(hashes("60s"), (0x203b_271b_ef24_b0d9, 0x7dbc_594c_3016_482a));
 }

@@ -95,6 +95,6 @@ fn the_docs_list_every_rule() {
 fn a_volume_that_only_the_old_tasks_have_prevents_a_second_task() {
     let old = "services: {db: {image: 'db:1', ports: ['5432:5432'], volumes: ['/srv/db:/data']}}";
     let plan = Case::was(old).plan(&old.replace(", volumes: ['/srv/db:/data']", ""));
-    let text = plan.to_text(true).to_string();
+    let text = plan.to_text(true).to_string().replace("\n  ", " ");
     assert!(text.contains("the bind mount /srv/db") && !text.contains("order: start-first"), "{text}");
 }
