@@ -119,7 +119,7 @@ pub enum Block {
         /// Its HTML.
         page: String,
     },
-    /// What helps against the entry whose body it is in, after a label such as `Fix`.
+    /// What helps against the entry whose body it is in, after a label such as `Fix:`, which may be empty.
     Fix(String, Fix),
 
     // The blocks of runs and sweeps. Their lines are wrapped later, to the screen of their reader.

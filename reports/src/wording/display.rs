@@ -133,6 +133,11 @@ impl Finding {
 }
 
 impl Fix {
+    /// Its sentence after a label, which may be empty.
+    pub(crate) fn after(&self, label: &str) -> String {
+        format!("{label} {}", self.sentence).trim_start().to_owned()
+    }
+
     fn write(&self, indent: &str, locale: Locale, text: &mut Text) {
         let label = say!(locale, "answer-fix");
         text.plain(format!("{indent}  {label} "));

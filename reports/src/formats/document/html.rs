@@ -234,7 +234,7 @@ impl<'a> Writer<'a> {
             Block::Entries(entries) | Block::Ranking { entries, .. } => self.entries(entries),
             Block::Incidents(incidents) | Block::IncidentTable(incidents) => self.incidents(incidents),
             Block::Warning(warning) => self.warning(warning),
-            Block::Fix(label, fix) => self.fix(&format!("{label}:"), fix),
+            Block::Fix(label, fix) => self.fix(label, fix),
             Block::Recoveries(recoveries) => self.recoveries(recoveries),
 
             // What only a page can show

@@ -51,7 +51,7 @@ fn write(blocks: &[Block]) -> String {
         }
         Block::Ranking { header, entries } => ranking(header, entries),
         Block::Fold(title, blocks) => fold(title, blocks),
-        Block::Fix(label, fix) => format!("{}\n\n", escape(&format!("{label}: {}", fix.sentence))),
+        Block::Fix(label, fix) => format!("{}\n\n", escape(&fix.after(label))),
         // Runs and sweeps are laid out in columns.
         Block::Section(_)
         | Block::Line(..)
@@ -126,7 +126,7 @@ fn ranking(header: &[&str], entries: &[Entry]) -> String {
             if let Block::Paragraph(_, text) = block {
                 cells.push(text.clone());
             } else if let Block::Fix(label, fix) = block {
-                cells.push(format!("{label}: {}", fix.sentence));
+                cells.push(fix.after(label));
             } else if let Block::Fold(title, blocks) = block {
                 folds.push_str(&fold(&format!("{number}: {title}"), blocks));
             }

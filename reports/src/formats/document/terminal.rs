@@ -106,7 +106,7 @@ impl Writer {
             }
             Block::Fix(label, fix) => {
                 let tone = if fix.is_tried { Tone::Good } else { Tone::Plain };
-                self.paragraph(indent, tone, &format!("{label}: {}", fix.sentence));
+                self.paragraph(indent, tone, &fix.after(label));
             }
 
             Block::Line(tone, line) => self.text.line(*tone, format!("{spaces}{line}")),

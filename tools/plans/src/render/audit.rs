@@ -307,7 +307,7 @@ pub(super) fn screen(audit: &Audit) -> Document {
 fn entry(audit: &Audit, risk: &Risk, index: usize, medium: Medium<'_>) -> Entry {
     let fix = match &risk.fix {
         Some(fix) => Block::Fix(
-            "Fix".to_owned(),
+            "Fix:".to_owned(),
             Fix::tried(format!("{}. In a trial with this fix: {}.", fix.text, fix.remains)),
         ),
         None => Block::Paragraph(Tone::Faint, risk.why_no_fix.clone() + &how_to_accept(audit, risk)),

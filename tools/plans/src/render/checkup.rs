@@ -126,12 +126,12 @@ impl Diagnosis {
                 assumption.as_ref().map(|clause| format!(", assuming {clause}")).unwrap_or_default();
             body.push(match tried {
                 Some(tried) => {
-                    Block::Fix(label.to_owned(), Fix::tried(format!("{text} Tried{assumed}: {tried}.")))
+                    Block::Fix(format!("{label}:"), Fix::tried(format!("{text} Tried{assumed}: {tried}.")))
                 }
                 None => {
                     let assumed =
                         assumption.as_ref().map(|clause| format!(" Assuming {clause}.")).unwrap_or_default();
-                    Block::Fix(format!("{label} (not tried)"), Fix::untried(format!("{text}{assumed}")))
+                    Block::Fix(format!("{label} (not tried):"), Fix::untried(format!("{text}{assumed}")))
                 }
             });
             body.extend((!commands.is_empty()).then(|| Block::Code(Language::Shell, commands.join("\n"))));

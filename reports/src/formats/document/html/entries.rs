@@ -26,6 +26,7 @@ impl<'a> Writer<'a> {
             self.html += "</div></div></li>\n";
         }
         self.html += "</ol>\n";
+        self.row = 0;
     }
 
     /// Writes the title of a fold, and leaves its element open.

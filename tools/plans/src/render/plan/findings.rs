@@ -3,7 +3,7 @@ use std::cmp::Reverse;
 
 use from_stack::trial::NodeReason;
 use from_stack::words::{grouped, list, plain, span};
-use reports::document::{self, Alert, Block, Document, Entry, Language, Region, Span};
+use reports::document::{self, Alert, Block, Document, Entry, Fix, Language, Region, Span};
 use reports::{counted, plural};
 use serde_json::json;
 use sim_core::kernel::SortIndirect;
@@ -298,7 +298,7 @@ fn advice(report: &Plan, group: &Group<'_>) -> Vec<Block> {
         [advice] => {
             let code = diff.unwrap_or_else(|| Block::Code(Language::Yaml, yaml(&advice.settings)));
             let why = why_all_are_needed(advice, were_sent).map(|why| [Block::Gap, Block::plain(why)]);
-            let introduction = Block::plain(group.introduction(report, advice));
+            let introduction = Block::Fix(String::new(), Fix::tried(group.introduction(report, advice)));
             [introduction, Block::Gap, code].into_iter().chain(why.into_iter().flatten()).collect()
         }
         alternatives => {
@@ -315,7 +315,10 @@ fn advice(report: &Plan, group: &Group<'_>) -> Vec<Block> {
             let table =
                 Block::Table { header: Vec::new(), rows: alternatives.iter().map(row).collect(), more: None };
             let first = diff.map(|diff| [Block::Gap, Block::plain("The first of them:"), Block::Gap, diff]);
-            [Block::plain(either), table].into_iter().chain(first.into_iter().flatten()).collect()
+            [Block::Fix(String::new(), Fix::tried(either)), table]
+                .into_iter()
+                .chain(first.into_iter().flatten())
+                .collect()
         }
     }
 }
