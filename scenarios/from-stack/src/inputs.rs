@@ -33,7 +33,7 @@ use docker_commands::unknown::{Reader, Side, Unknown, UnknownSetting};
 use dumps::Dump;
 use scenarios::deploy_of_objects;
 use sim_core::model::command::StackDeploy;
-use stacks::{DetailedError, ErrorDetail, Objects, Stack};
+use stacks::{ErrorDetail, Objects, Stack, StackError};
 
 pub use self::assumptions::Assumptions;
 pub(crate) use self::counterpart::provide_unknown;
@@ -130,7 +130,7 @@ struct Draft {
 pub fn read(question: &Question<'_>, inputs: &Inputs) -> Result<Sides, PlanError> {
     let has_dump = matches!(question.cluster, Target::Dump { .. });
     let reader = &reader::reader(question.client, inputs, [question.files, question.was], has_dump);
-    let failure = |error: DetailedError| {
+    let failure = |error: StackError| {
         let is_limit = matches!(error.detail, Some(ErrorDetail::Limit(_)));
         let files = [question.files, question.was].concat();
         let error = refusal::printable(error, &files, reader);
@@ -248,7 +248,7 @@ fn missing_files(
 }
 
 /// Reads the old files. Fails if the docker client would refuse to deploy them.
-fn old_draft(reader: &Reader<'_>, question: &Question<'_>, name: &str) -> Result<Draft, DetailedError> {
+fn old_draft(reader: &Reader<'_>, question: &Question<'_>, name: &str) -> Result<Draft, StackError> {
     let (stack, settings) = reader.stack(Side::Old, question.was)?;
     let objects = reader.objects(Side::Old, &stack, name)?;
     deploy_of_objects(name, &stack, objects.clone())?;

@@ -106,6 +106,7 @@ impl Cluster {
     ///
     /// # Errors
     /// If the text is wrong.
+    #[doc(hidden)]
     pub fn parse_fault(&self, text: &str) -> Result<Vec<Fault>, ScenarioErrors> {
         Ok(self.read_fault(text)?.faults)
     }
@@ -163,11 +164,13 @@ impl Cluster {
     }
 
     /// Any fault or repair by the ids of hosts, now.
+    #[doc(hidden)]
     pub fn inject(&mut self, fault: Fault) {
         self.stimulate(fault.into());
     }
 
     /// Like [`Cluster::inject`], after `span` has passed.
+    #[doc(hidden)]
     pub fn inject_after(&mut self, span: SimDuration, fault: Fault) {
         self.schedule(span, fault.into());
     }

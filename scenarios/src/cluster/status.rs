@@ -160,8 +160,14 @@ impl Cluster {
         let objects = self.objects();
         let (id, service) =
             objects.services().find(|(_, service)| !service.removed && service.name == name)?;
-        let tasks = objects.tasks().filter(|(_, task)| task.service == Some(id));
-        Some(self.status(id, service, tasks.filter(|(id, task)| self.runs(*id, task)).count() as u64))
+
+        // Claims ask after every event, so the search ends with the last task that is listed as running.
+        let listed = objects.tasks().filter(|(_, task)| {
+            task.service == Some(id) && !task.removed && task.state == TaskState::Running
+        });
+        let listed = listed.take(service.counts.observed_running as usize);
+        let running = listed.filter(|(id, task)| self.runs(*id, task)).count();
+        Some(self.status(id, service, running as u64))
     }
 
     /// The states of all services, by name. It takes as long as [`Cluster::service`] takes for one.

@@ -215,8 +215,6 @@ fn report_of_runs(
     let has_details = !options.is_for_files && !options.omits_details;
     let tries_bad_releases = has_details || !options.is_for_files && is_calm(&findings);
     let what_if = if tries_bad_releases { what_if::cases(runs, &services, has_details) } else { Vec::new() };
-    let (what_if, what_if_endings): (Vec<_>, _) =
-        what_if.into_iter().map(|case| (case.what_if, case.ending)).unzip();
     let against_bad_release = advice::against_bad_release(&what_if, &evidence, &unweighted, &files);
 
     // The story is that of the run which shows the worst finding.
@@ -247,7 +245,6 @@ fn report_of_runs(
         broken,
         intended: refused::intended(runs),
         downtimes: services.iter().map(|service| (service.name.clone(), runs.downtime(service))).collect(),
-        what_if_endings,
         against_bad_release,
         known_images: prepared.known_images.clone(),
         assumptions,

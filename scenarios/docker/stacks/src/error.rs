@@ -14,14 +14,7 @@ pub struct StackError {
     pub at: Option<Box<Location>>,
     /// How to fix it; empty if the message says enough.
     pub help: String,
-}
-
-/// An error in a stack file, with what programs need to know about its message.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct DetailedError {
-    /// The error.
-    pub error: StackError,
-    /// None for most errors.
+    /// What programs need to know about its message. None for most errors.
     pub detail: Option<ErrorDetail>,
     /// What the help says, for other languages. None if the kind of the error is enough to know that.
     pub hint: Option<Box<Hint>>,
@@ -68,18 +61,6 @@ pub enum ErrorDetail {
     Limit(Exceeded),
     /// This passage of the message quotes a line of an env file, or a value that cannot be interpolated.
     Quotation(String),
-}
-
-impl From<StackError> for DetailedError {
-    fn from(error: StackError) -> Self {
-        DetailedError { error, detail: None, hint: None }
-    }
-}
-
-impl From<DetailedError> for StackError {
-    fn from(detailed: DetailedError) -> Self {
-        detailed.error
-    }
 }
 
 /// The step at which the client aborts.
@@ -141,16 +122,21 @@ impl ErrorKind {
 }
 
 impl StackError {
+    /// An error without details.
+    pub(crate) fn new(kind: ErrorKind, message: String, at: Option<Box<Location>>, help: String) -> Self {
+        StackError { kind, message, at, help, detail: None, hint: None }
+    }
+
     /// The error with a detail.
     #[must_use]
-    pub fn with(self, detail: ErrorDetail) -> DetailedError {
-        DetailedError { error: self, detail: Some(detail), hint: None }
+    pub fn with(self, detail: ErrorDetail) -> StackError {
+        StackError { detail: Some(detail), ..self }
     }
 
     /// An error that concerns no location in a file.
     #[must_use]
     pub fn plain(message: String) -> Self {
-        StackError { kind: ErrorKind::Decode, message, at: None, help: String::new() }
+        StackError::new(ErrorKind::Decode, message, None, String::new())
     }
 }
 

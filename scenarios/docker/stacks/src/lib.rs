@@ -32,17 +32,14 @@ mod value;
 mod yaml;
 
 pub use client::{Client, FileError};
-pub use {
-    convert::{IMAGE_LABEL, STACK_LABEL},
-    deploy::{
-        DeployOptions, Deployment, Existing, ExistingNetwork, ExistingObject, Request, ResolveImage, Step,
-        remove,
-    },
-    docker_api::{Nanoseconds, Version},
-    error::{DetailedError, ErrorDetail, ErrorKind, Location, StackError},
-    load::StackFile,
-    networking::{BoundPort, IgnoredNetworking},
-    placeholders::{Place, Placeholders},
-    stack::{Objects, Stack},
-    timestamp::Timestamp,
+pub use convert::{IMAGE_LABEL, STACK_LABEL};
+pub use deploy::{
+    DeployOptions, Deployment, Existing, ExistingNetwork, ExistingObject, Request, ResolveImage, Step, remove,
 };
+pub use docker_api::{Nanoseconds, Version};
+pub use error::{ErrorDetail, ErrorKind, Location, StackError};
+pub use load::StackFile;
+pub use networking::{BoundPort, IgnoredNetworking};
+pub use placeholders::{Place, Placeholders};
+pub use stack::{Objects, Stack};
+pub use timestamp::Timestamp;

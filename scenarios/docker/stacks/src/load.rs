@@ -6,13 +6,12 @@ use crate::client::Client;
 use crate::compose::{
     Compose, Environment, Extensions, External, FileObject, Mount, Network, Part, Reader, Service, Volume,
 };
-use crate::env_file;
-use crate::error::{DetailedError, ErrorDetail, ErrorKind, Help, StackError};
+use crate::error::{ErrorDetail, ErrorKind, Help, StackError};
 use crate::limits::{self, Budget};
 use crate::placeholders::{Filler, Placeholders};
 use crate::source::{Fault, Source};
 use crate::value::{Node, Path, Sources};
-use crate::{go, interpolate, paths, schema, yaml};
+use crate::{env_file, go, interpolate, paths, schema, yaml};
 
 /// A file that `docker stack deploy -c` is given.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,11 +28,11 @@ pub(crate) fn load(
     client: &Client<'_>,
     placeholders: Option<&dyn Placeholders>,
     warnings: &mut Vec<String>,
-) -> Result<(Compose, Sources), DetailedError> {
+) -> Result<(Compose, Sources), StackError> {
     let sources: Sources = files.iter().map(parse).collect::<Result<_, _>>()?;
     let Some((_, first)) = sources.first() else {
         let message = "Specify a Compose file (with --compose-file)".to_owned();
-        return Err(StackError { kind: ErrorKind::File, message, at: None, help: String::new() }.into());
+        return Err(StackError::new(ErrorKind::File, message, None, String::new()));
     };
     let first_version = version(first);
     let mut merged: Option<Compose> = None;
@@ -49,14 +48,14 @@ pub(crate) fn load(
     Ok((merged.unwrap_or_default(), sources))
 }
 
-fn parse(file: &StackFile) -> Result<(Source, Node), DetailedError> {
+fn parse(file: &StackFile) -> Result<(Source, Node), StackError> {
     limits::STACK_FILE.check(file.contents.len() as u64).map_err(|exceeded| {
-        StackError {
-            kind: ErrorKind::File,
-            message: format!("{}: {exceeded}", file.name),
-            at: None,
-            help: exceeded.help().to_owned(),
-        }
+        StackError::new(
+            ErrorKind::File,
+            format!("{}: {exceeded}", file.name),
+            None,
+            exceeded.help().to_owned(),
+        )
         .with(ErrorDetail::Limit(exceeded))
     })?;
     let source = Source::new(&file.name, &file.contents)?;

@@ -1,5 +1,5 @@
 //! Recognizes files that another program must turn into a stack file, so that no help says to break them.
-use crate::error::{DetailedError, ErrorDetail, ErrorKind, Help};
+use crate::error::{ErrorDetail, ErrorKind, Help, StackError};
 
 /// The end of each such help.
 pub(crate) const RENDER: &str = "render it first; `--render COMMAND` does that";
@@ -9,13 +9,11 @@ const STATEMENTS: [&str; 5] = ["{%", "{#", "{{", "<%", "%{"];
 
 /// An error with other help, if it comes from the syntax of a template or an overlay.
 pub(crate) fn explain<'a>(
-    mut detailed: DetailedError,
+    mut error: StackError,
     content_of: impl Fn(&str) -> Option<&'a [u8]>,
-) -> DetailedError {
-    let error = &mut detailed.error;
+) -> StackError {
     let place = error.at.as_ref().and_then(|at| Some((at.line, content_of(&at.file)?)));
-    if let Some((number, content)) = place.filter(|_| !matches!(detailed.detail, Some(ErrorDetail::Limit(_))))
-    {
+    if let Some((number, content)) = place.filter(|_| !matches!(error.detail, Some(ErrorDetail::Limit(_)))) {
         let text = String::from_utf8_lossy(content);
         let lines = text.lines().take(number).map(str::trim);
         let lines: Vec<&str> = lines.filter(|line| !line.is_empty() && !line.starts_with('#')).collect();
@@ -34,10 +32,10 @@ pub(crate) fn explain<'a>(
         if let Some(what) = what {
             let help = Help::new("template", "", format!("this file is {what}: {RENDER}"));
             error.help = help.text;
-            detailed.hint = help.hint;
+            error.hint = help.hint;
         }
     }
-    detailed
+    error
 }
 
 /// True for `- (( append ))` and `key: (( grab other ))`.

@@ -2,36 +2,35 @@
 use masking::{HIDDEN, HIDDEN_LINE, SecretLines};
 
 use crate::source::Source;
-use crate::{DetailedError, ErrorDetail, ErrorKind, Location, StackFile};
+use crate::{ErrorDetail, ErrorKind, Location, StackError, StackFile};
 
-impl DetailedError {
+impl StackError {
     /// The error without its line and the values that it quotes, if they may be secret. `files` are those that were read.
     #[must_use]
     pub fn masked(mut self, files: &[StackFile]) -> Self {
-        let error = &mut self.error;
         let without_value = match &self.detail {
-            Some(ErrorDetail::Quotation(value)) => error.message.replace(value, HIDDEN),
-            Some(ErrorDetail::Limit(_)) | None => error.message.clone(),
+            Some(ErrorDetail::Quotation(value)) => self.message.replace(value, HIDDEN),
+            Some(ErrorDetail::Limit(_)) | None => self.message.clone(),
         };
         // Any line of an env file may be secret.
-        if error.kind == ErrorKind::File {
-            error.message.clone_from(&without_value);
+        if self.kind == ErrorKind::File {
+            self.message.clone_from(&without_value);
         }
-        error.message = masking::without_secrets(&error.message).into_owned();
-        let Some(at) = &mut error.at else { return self };
+        self.message = masking::without_secrets(&self.message).into_owned();
+        let Some(at) = &mut self.at else { return self };
 
         // The two sides of a plan can have files of one name.
         let texts: Vec<String> = files.iter().filter(|file| file.name == at.file).map(text_of).collect();
         let Some(line) = texts.iter().find_map(|text| SecretLines::of(text).get(at.line)) else {
-            if error.kind == ErrorKind::Schema {
+            if self.kind == ErrorKind::Schema {
                 hide_value_of_marked_key(at);
             }
             return self;
         };
         HIDDEN_LINE.clone_into(&mut at.excerpt);
         (at.mark, at.width) = (0, HIDDEN.len());
-        error.message = line.mask(&without_value);
-        error.help = line.mask(&error.help);
+        self.message = line.mask(&without_value);
+        self.help = line.mask(&self.help);
         self
     }
 }

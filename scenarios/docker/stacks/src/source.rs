@@ -1,7 +1,7 @@
 //! The text of a stack file, and the positions that errors point at.
 use encoding_rs::{Encoding, UTF_8};
 
-use crate::error::{DetailedError, ErrorDetail, ErrorKind, Help, Location, StackError};
+use crate::error::{ErrorDetail, ErrorKind, Help, Location, StackError};
 use crate::limits::Exceeded;
 
 /// The maximum number of characters of a line that an error shows.
@@ -68,11 +68,11 @@ impl Source {
             Some((at, help)) => (Some(Box::new(at)), help),
             None => (None, format!("{name} is not a text file; save it as UTF-8")),
         };
-        Err(StackError { kind: ErrorKind::Yaml, message: format!("yaml: {problem}"), at, help })
+        Err(StackError::new(ErrorKind::Yaml, format!("yaml: {problem}"), at, help))
     }
 
     /// The error with the name of this file and an excerpt.
-    pub(crate) fn error(&self, fault: Fault) -> DetailedError {
+    pub(crate) fn error(&self, fault: Fault) -> StackError {
         let Fault { kind, message, at, mut help, detail } = fault;
         let at = (at.line > 0).then(|| Box::new(self.location(at)));
         if let Some((name, code)) = at.as_ref().and_then(|at| suspicious(&at.excerpt)) {
@@ -87,7 +87,7 @@ impl Source {
             }
             help = space;
         }
-        DetailedError { error: StackError { kind, message, at, help: help.text }, detail, hint: help.hint }
+        StackError { kind, message, at, help: help.text, detail, hint: help.hint }
     }
 
     /// A hint at the first key whose colon is followed by something that only looks like a space. Such a line is not

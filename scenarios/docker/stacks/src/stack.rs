@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::client::Client;
 use crate::compose::Compose;
 use crate::convert::{Converter, Problem};
-use crate::error::{DetailedError, ErrorKind, Location, StackError};
+use crate::error::{ErrorKind, Location, StackError};
 use crate::load::{self, StackFile};
 use crate::placeholders::Placeholders;
 use crate::source::Position;
@@ -44,7 +44,7 @@ impl Stack {
     /// # Errors
     /// If the client refuses a file.
     pub fn read(files: &[StackFile], client: &Client<'_>) -> Result<Self, StackError> {
-        Ok(Stack::read_with(files, client, None)?)
+        Stack::read_with(files, client, None)
     }
 
     /// Like [`Stack::read`], with placeholders for what the client does not know, and details of its error.
@@ -55,7 +55,7 @@ impl Stack {
         files: &[StackFile],
         client: &Client<'_>,
         placeholders: Option<&dyn Placeholders>,
-    ) -> Result<Self, DetailedError> {
+    ) -> Result<Self, StackError> {
         let mut warnings = Vec::new();
         let loaded = client.with_file_budget(|client| load::load(files, client, placeholders, &mut warnings));
         let content_of =
@@ -255,7 +255,7 @@ impl Stack {
 
     pub(crate) fn error(&self, problem: Problem) -> StackError {
         let Problem { kind, message, keys, help } = problem;
-        StackError { kind, message, at: self.location(&keys).map(Box::new), help }
+        StackError::new(kind, message, self.location(&keys).map(Box::new), help)
     }
 
     /// The location of a key path such as `["services", "web", "image"]`, or of its longest existing prefix. Later files

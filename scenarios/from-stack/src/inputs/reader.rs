@@ -41,7 +41,7 @@ pub fn has_same_refusal(
         let read = reader.stack(side, files);
         let read =
             read.and_then(|(stack, _)| deploy_of_objects(name, &stack, reader.objects(side, &stack, name)?));
-        let StackError { kind, message, at, .. } = read.err()?.error;
+        let StackError { kind, message, at, .. } = read.err()?;
         // A message about YAML has the number of a line, and does not say what is in it.
         Some((kind, at.filter(|_| kind == ErrorKind::Yaml).map_or(message, |at| at.excerpt)))
     };

@@ -1,6 +1,6 @@
 //! Files that docker refuses: errors without secrets.
 use docker_commands::unknown::Reader;
-use stacks::{Client, DetailedError, StackError, StackFile};
+use stacks::{Client, StackError, StackFile};
 
 use crate::error::PlanError;
 use crate::words::plain;
@@ -9,9 +9,11 @@ use crate::words::plain;
 const LINES_MAX: usize = 4;
 
 /// An error without placeholders and values that may be secret.
-pub(super) fn printable(detailed: DetailedError, files: &[StackFile], reader: &Reader<'_>) -> StackError {
-    let line = detailed.error.at.as_ref().map(|at| at.excerpt.clone()).unwrap_or_default();
-    reader.with_names(detailed.masked(files).error, &line)
+pub(super) fn printable(error: StackError, files: &[StackFile], reader: &Reader<'_>) -> StackError {
+    let line = error.at.as_ref().map(|at| at.excerpt.clone()).unwrap_or_default();
+    // The details and the hint quote the file.
+    let masked = StackError { detail: None, hint: None, ..error.masked(files) };
+    reader.with_names(masked, &line)
 }
 
 /// Docker's message on one line. Files are named by their way from the folder of the stack.

@@ -22,6 +22,8 @@ pub struct WhatIf {
     pub service: String,
     /// What becomes of its update, for programs: `done`, `paused`, `rolled-back` or `never-ends`.
     pub outcome: &'static str,
+    /// The same in words.
+    pub ending: String,
     /// The time until then.
     pub took: SimDuration,
     /// The smallest number of tasks that ran.
@@ -32,20 +34,13 @@ pub struct WhatIf {
     pub requests: Option<RequestLoss>,
 }
 
-/// A case together with what [`WhatIf`] has no field for.
-pub struct Case {
-    pub what_if: WhatIf,
-    /// What becomes of the update, in words.
-    pub ending: String,
-}
-
 pub const IMAGE_MISSING: &str = "image-missing";
 pub const ENDS_AT_ONCE: &str = "ends-at-once";
 pub(crate) const NODE_FAILS: &str = "node-fails";
 
 /// Tries a missing and a failing version of each new image and, if `with_node_failure` is set, the loss of a node.
 /// Returns one case for each affected service and fault. Empty if docker refuses the deployment.
-pub fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure: bool) -> Vec<Case> {
+pub fn cases(runs: &Runs<'_>, services: &[ServicePlan], with_node_failure: bool) -> Vec<WhatIf> {
     let is_refused = runs.outcomes.iter().any(|outcome| outcome.refusal.is_some());
     let first_run = &runs.outcomes[0].services;
     // An image that runs already is neither missing nor broken.
@@ -205,13 +200,22 @@ fn case(
     service: &ServicePlan,
     runs: &Runs<'_>,
     outcome: &Outcome,
-) -> Option<Case> {
+) -> Option<WhatIf> {
     let run = outcome.services.get(&full_name(runs, &service.name))?;
     // A rollback does not help if the old tasks fail too.
     if run.was_failing && run.end == End::RolledBack {
         return None;
     }
-    let what_if = WhatIf {
+    let ending = match (&run.end, run.update) {
+        (End::Exits(..), Some(UpdateState::Completed)) => "completes with failing tasks".to_owned(),
+        (End::Stuck(_), Some(UpdateState::Completed)) => "completes with missing tasks".to_owned(),
+        (End::Exits(..) | End::Stuck(_), _) => "never ends".to_owned(),
+        (End::Converged, _) => format!("is done after {}", span(run.took)),
+        (End::Paused, _) => "pauses".to_owned(),
+        (End::RolledBack, _) => format!("is rolled back after {}", span(run.took)),
+    };
+    Some(WhatIf {
+        ending,
         case,
         text,
         service: service.name.clone(),
@@ -220,28 +224,11 @@ fn case(
         fewest: run.fewest,
         before: service.before(),
         requests: run.requests.clone(),
-    };
-    let ending = match (&run.end, run.update) {
-        (End::Exits(..), Some(UpdateState::Completed)) => "completes with failing tasks".to_owned(),
-        (End::Stuck(_), Some(UpdateState::Completed)) => "completes with missing tasks".to_owned(),
-        _ => what_if.ending(),
-    };
-    Some(Case { what_if, ending })
+    })
 }
 
 impl WhatIf {
     pub fn is_bad_release(&self) -> bool {
         self.case != NODE_FAILS
-    }
-
-    /// What becomes of the update, in words.
-    #[must_use]
-    pub fn ending(&self) -> String {
-        match self.outcome {
-            "done" => format!("is done after {}", span(self.took)),
-            "paused" => "pauses".to_owned(),
-            "rolled-back" => format!("is rolled back after {}", span(self.took)),
-            _ => "never ends".to_owned(),
-        }
     }
 }

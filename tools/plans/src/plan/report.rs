@@ -64,8 +64,6 @@ pub struct Plan {
     pub(crate) intended: Vec<ServicePlan>,
     /// The names of the services of an unchanged stack, which was not simulated.
     pub(crate) skipped_services: Vec<String>,
-    /// What becomes of the update in each case of [`Plan::what_if`], in words.
-    pub(crate) what_if_endings: Vec<String>,
     /// The settings with which a service loses no requests if its new image is missing or broken.
     pub(crate) against_bad_release: SortedMap<String, Vec<Setting>>,
     /// The files with its advice, if they were asked for and any can be written.
@@ -106,7 +104,6 @@ impl Plan {
             broken: Vec::new(),
             intended: Vec::new(),
             skipped_services: Vec::new(),
-            what_if_endings: Vec::new(),
             against_bad_release: SortedMap::new(),
             assumptions: Vec::new(),
             requested: None,

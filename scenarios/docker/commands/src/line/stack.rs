@@ -1,7 +1,7 @@
 //! `docker stack ...`: reads the stack files as the docker client does, and turns them into the objects to deploy.
 use clap::Subcommand;
 use sim_core::model::command::{ClientWait, Listing, ServiceCreate, StackCommand, StackDeploy};
-use stacks::{Client, DetailedError, ErrorDetail, Stack, StackError, StackFile};
+use stacks::{Client, ErrorDetail, Stack, StackError, StackFile};
 
 use super::listing::{ListFlags, TaskFlags};
 use super::{CommandError, STANDARD_INPUT, Surroundings, csv, format};
@@ -75,7 +75,7 @@ impl StackArgs {
                     true => deploy_with_placeholders(&stack, &files, &client),
                     false => deploy_of_files(&stack, &files, &client),
                 };
-                let (read, mut deploy) = deploy.map_err(|error| refusal(error.masked(&files)))?;
+                let (read, mut deploy) = deploy.map_err(|error| stack_refusal(error.masked(&files)))?;
                 if let Some(kept) = surroundings.stack_files {
                     kept.replace(Some((files, read)));
                 }
@@ -120,7 +120,9 @@ impl StackArgs {
             StackArgs::Config { compose_file, .. } => {
                 let (files, client) = read(&compose_file, surroundings)?;
                 let stack = Stack::read_with(&files, &client, None);
-                StackCommand::Config { text: stack.map_err(|error| refusal(error.masked(&files)))?.to_yaml() }
+                StackCommand::Config {
+                    text: stack.map_err(|error| stack_refusal(error.masked(&files)))?.to_yaml(),
+                }
             }
         })
     }
@@ -165,7 +167,7 @@ fn deploy_of_files(
     stack: &str,
     files: &[StackFile],
     client: &Client<'_>,
-) -> Result<(Stack, StackDeploy), DetailedError> {
+) -> Result<(Stack, StackDeploy), StackError> {
     check_name(stack)?;
     let read = Stack::read_with(files, client, None)?;
     let deploy = deploy_of_objects(stack, &read, read.objects(stack, client)?)?;
@@ -177,7 +179,7 @@ fn deploy_with_placeholders(
     stack: &str,
     files: &[StackFile],
     client: &Client<'_>,
-) -> Result<(Stack, StackDeploy), DetailedError> {
+) -> Result<(Stack, StackDeploy), StackError> {
     check_name(stack)?;
     let options = ReadOptions { allows_unknown: true, ..ReadOptions::default() };
     let reader = Reader::new(client, options, [files, &[]], false);
@@ -185,10 +187,9 @@ fn deploy_with_placeholders(
         let deploy = deploy_of_objects(stack, &read, reader.objects(Side::New, &read, stack)?)?;
         Ok((read, deploy))
     });
-    deploy.map_err(|mut detailed| {
-        let line = detailed.error.at.as_ref().map(|at| at.excerpt.clone()).unwrap_or_default();
-        detailed.error = reader.with_names(detailed.error, &line);
-        detailed
+    deploy.map_err(|error| {
+        let line = error.at.as_ref().map(|at| at.excerpt.clone()).unwrap_or_default();
+        reader.with_names(error, &line)
     })
 }
 
@@ -207,7 +208,7 @@ pub fn deploy_of_objects(
     stack: &str,
     read: &Stack,
     objects: stacks::Objects,
-) -> Result<StackDeploy, DetailedError> {
+) -> Result<StackDeploy, StackError> {
     let mut deploy = convert::stack(stack, objects).map_err(StackError::plain)?;
     deploy.warnings = read.warnings().iter().map(|warning| format!("{warning}\n\n")).collect();
     let mut replicas = ReplicaCount::new(1);
@@ -225,14 +226,8 @@ pub fn deploy_of_objects(
 
 /// An error in a stack file as an error of the command that names it.
 pub fn stack_refusal(error: StackError) -> CommandError {
-    refusal(error.into())
-}
-
-/// Like [`stack_refusal`], with the details of the error.
-fn refusal(detailed: DetailedError) -> CommandError {
-    let DetailedError { error, detail, hint, .. } = detailed;
-    let is_limitation = matches!(detail, Some(ErrorDetail::Limit(_)));
-    let (key, kind, names) = match (detail, hint) {
+    let is_limitation = matches!(error.detail, Some(ErrorDetail::Limit(_)));
+    let (key, kind, names) = match (error.detail, error.hint) {
         (Some(ErrorDetail::Limit(exceeded)), _) => ("shell-limit", exceeded.limit.name, String::new()),
         (_, Some(hint)) => ("shell-hint-stack", hint.kind, hint.names),
         (_, None) => ("shell-hint-stack", error.kind.name(), String::new()),

@@ -9,7 +9,7 @@ use sim_core::kernel::SortedSet;
 use sim_core::model::Labels;
 use sim_core::model::template::{self, TemplateValues};
 use stacks::paths::path_text;
-use stacks::{Client, DetailedError, FileError, Objects, Placeholders, Stack, StackError, StackFile};
+use stacks::{Client, FileError, Objects, Placeholders, Stack, StackError, StackFile};
 
 use super::fit::Fitter;
 use super::scripts::{self, SecretLines};
@@ -115,11 +115,7 @@ impl<'a> Reader<'a> {
     ///
     /// # Errors
     /// If the client refuses a file.
-    pub fn stack(
-        &self,
-        side: Side,
-        files: &[StackFile],
-    ) -> Result<(Stack, Vec<UnknownSetting>), DetailedError> {
+    pub fn stack(&self, side: Side, files: &[StackFile]) -> Result<(Stack, Vec<UnknownSetting>), StackError> {
         let filled = self
             .fills_placeholders
             .then(|| scripts::filled(files, self.options.secret_lines, &mut self.unknown.borrow_mut()));
@@ -134,8 +130,8 @@ impl<'a> Reader<'a> {
     ///
     /// # Errors
     /// If the client refuses the stack.
-    pub fn objects(&self, side: Side, stack: &Stack, name: &str) -> Result<Objects, DetailedError> {
-        Ok(self.with_client(side, |client| stack.objects(name, client))?)
+    pub fn objects(&self, side: Side, stack: &Stack, name: &str) -> Result<Objects, StackError> {
+        self.with_client(side, |client| stack.objects(name, client))
     }
 
     /// An error of this reader as the files have it: with the names of variables in place of their values and
@@ -227,7 +223,7 @@ impl<'a> Reader<'a> {
             ..Reader::blank(self.client, self.options)
         };
         let (stack, _) = reader.stack(side, files)?;
-        Ok(reader.objects(side, &stack, "stack")?)
+        reader.objects(side, &stack, "stack")
     }
 
     /// Finds the unset variables whose empty default makes a value invalid, as in `${USER:-}/web`. They are set where the

@@ -1,7 +1,7 @@
 //! The last trial of advice: the edited files are deployed, and all kinds of findings judge the result.
 use advice::search::{Measurement, Verdict, confirm};
 use from_stack::inputs::Prepared;
-use from_stack::trial::{Runs, ServiceOutcome, what_if};
+use from_stack::trial::{Runs, ServiceOutcome, WhatIf, what_if};
 use sim_core::model::command::StackDeploy;
 
 use super::files::{Edited, Files, Patch, Unwritten};
@@ -95,7 +95,7 @@ struct Comparison<'a> {
     /// The findings of the plan.
     known: &'a [Finding],
     findings: Vec<Finding>,
-    bad_releases: Vec<what_if::Case>,
+    bad_releases: Vec<WhatIf>,
 }
 
 impl Comparison<'_> {
@@ -122,11 +122,7 @@ impl Comparison<'_> {
                 (unresolved, unresolved_if(overlaps, with_remedy))
             }
             Goal::SurvivesBadRelease => {
-                let cases = self
-                    .bad_releases
-                    .iter()
-                    .map(|case| &case.what_if)
-                    .filter(|case| case.service == remedy.name);
+                let cases = self.bad_releases.iter().filter(|case| case.service == remedy.name);
                 let lost = cases.map(|case| case.requests.as_ref().map_or(u64::MAX, |loss| loss.lost)).max();
                 (unresolved, unresolved_if(lost != Some(0), Impact::default()))
             }

@@ -27,7 +27,7 @@ pub(super) fn of(report: &Plan, with_story: bool) -> Vec<Block> {
     };
     add_table(
         &["what if", "running tasks", "failed requests", "the update"],
-        report.what_if.iter().zip(&report.what_if_endings).map(what_if_row).collect(),
+        report.what_if.iter().map(what_if_row).collect(),
     );
     let reserved = report.memory.iter().filter(|node| with_story && node.before + node.after > 0);
     let reserved = reserved.take(SERVICES_MAX).map(|node| {
@@ -54,7 +54,7 @@ fn gibibytes(bytes: i64) -> String {
 }
 
 /// The cells for one case: what goes wrong, the running tasks, the failed requests, and how the update ends.
-fn what_if_row((case, ending): (&WhatIf, &String)) -> Vec<String> {
+fn what_if_row(case: &WhatIf) -> Vec<String> {
     // A trial sees too few rounds of a crash loop to know the share of the requests that it costs.
     let loops_beside_old_tasks =
         case.case == ENDS_AT_ONCE && case.fewest > 0 && case.outcome != "rolled-back";
@@ -66,5 +66,5 @@ fn what_if_row((case, ending): (&WhatIf, &String)) -> Vec<String> {
         lost => format!("{} % for {}", (lost * 100).div_ceil(requests.sent.max(1)), span(requests.length())),
     });
     let tasks = format!("{}: {} of {}", case.service, case.fewest, case.before);
-    vec![case.text.clone(), tasks, failed, ending.clone()]
+    vec![case.text.clone(), tasks, failed, case.ending.clone()]
 }
