@@ -23,7 +23,7 @@ pub struct LogPlace {
 }
 
 /// A fact with its number, time and cause.
-#[derive(Clone, Debug, PartialEq, Eq, StateDigest)]
+#[derive(Debug, PartialEq, Eq, StateDigest)]
 pub struct Record<F> {
     /// Number of the fact.
     pub id: FactId,
@@ -35,6 +35,18 @@ pub struct Record<F> {
     pub commit: Option<LogPlace>,
     /// What happened.
     pub fact: F,
+}
+
+impl<F: Clone> Clone for Record<F> {
+    fn clone(&self) -> Self {
+        // Each fork of a cluster copies all its facts. Inlined, that moves the fields of every variant for each of them.
+        #[inline(never)]
+        fn copy<F: Clone>(fact: &F) -> F {
+            fact.clone()
+        }
+
+        Record { fact: copy(&self.fact), ..*self }
+    }
 }
 
 /// Numbers and hashes facts.
