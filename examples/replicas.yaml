@@ -2,7 +2,7 @@
 # swarm-sim sweep examples/replicas.yaml --vary n=3,4,5,6
 name: replicas
 params: { n: 5 }
-cluster: { managers: [m1], workers: [w1, w2, w3], settings: { ties: seeded } }
+cluster: { managers: [m1], workers: [w1, w2, w3] }
 images: { app: { server: { takes: { exponential: 20ms }, at_once: 1, queue: 1000 } } }
 timeline:
   - { at: 0s, docker: "service create -d --name web --replicas ${n} --constraint node.role==worker -p 80:80 app" }

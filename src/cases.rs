@@ -55,7 +55,8 @@
 //! - The claims or controllers would begin only after the end of the run.
 //! - A `check` has neither a claim nor an expectation. [`Harness::checked`] counts as a claim, and so does [`Harness::run_twice`] with a
 //!   policy or a controller.
-//! - The faults of a `check` have nothing that they could hit.
+//! - The faults of a `check` have nothing that they could hit, none of its steps takes effect, or no task runs in any case.
+//! - An input of the scenario around which a `check` searches has no effect in any case.
 //!
 //! # A search that never reached its situation
 //!
@@ -171,6 +172,8 @@ pub struct ClusterCases {
     replicas: RangeInclusive<u32>,
     steps: RangeInclusive<u32>,
     faults: Vec<FaultKind>,
+    /// True if the user has chosen the kinds of faults.
+    names_faults: bool,
     commands: Vec<CommandKind>,
     service_options: Vec<ServiceOption>,
     spares_managers: bool,
@@ -182,7 +185,7 @@ pub struct ClusterCases {
 
 impl Default for ClusterCases {
     fn default() -> Self {
-        use FaultKind::{Crash, Freeze, Kill, KillTask, Partition, Stop};
+        use FaultKind::{Crash, Freeze, Kill, KillTask, Partition, Stop, ZoneOutage};
         ClusterCases {
             managers: 1..=3,
             workers: 0..=5,
@@ -190,7 +193,8 @@ impl Default for ClusterCases {
             services: 1..=3,
             replicas: 1..=8,
             steps: 0..=8,
-            faults: vec![Crash, Stop, Kill, Freeze, Partition, KillTask],
+            faults: vec![Crash, Stop, Kill, Freeze, Partition, KillTask, ZoneOutage],
+            names_faults: false,
             commands: vec![CommandKind::Scale, CommandKind::Update, CommandKind::Drain],
             service_options: ServiceOption::BASIC.to_vec(),
             spares_managers: false,
@@ -204,7 +208,7 @@ impl Default for ClusterCases {
 
 impl ClusterCases {
     /// Small clusters with replicated services and four of their options, which are scaled, updated and drained. Each fault is
-    /// repaired within 60 s. Its cases never change from one version to the next.
+    /// repaired within 60 s.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
@@ -257,10 +261,10 @@ impl ClusterCases {
         ClusterCases { steps: validated("steps", count, 0), ..self }
     }
 
-    /// The kinds of faults. Default: all but `ZoneOutage` and `SlowLink`, which [`FaultKind::ALL`] has too.
+    /// The kinds of faults. Default: all but `SlowLink`, which [`FaultKind::ALL`] has too.
     #[must_use]
     pub fn faults(self, kinds: &[FaultKind]) -> Self {
-        ClusterCases { faults: kinds.to_vec(), ..self }
+        ClusterCases { faults: kinds.to_vec(), names_faults: true, ..self }
     }
 
     /// The kinds of commands. With `Pause`, some workers are also paused or drained from the start. Default: `Scale`, `Update`
@@ -343,10 +347,16 @@ impl ClusterCases {
             }
             tally.add(Exercise { steps, end });
         }
-        let kinds =
+        let mut kinds =
             if *self.steps.end() > 0 { StepKind::all(&self.faults, &self.commands) } else { Vec::new() };
+        // By default, zones are lost only where there are some to lose.
+        let zone_outage = StepKind::Fault(FaultKind::ZoneOutage);
+        kinds.retain(|kind| {
+            *kind != zone_outage || self.names_faults || self.zones > 1 && !self.spares_managers
+        });
         let untested = tally.unreached(&kinds, harness.has_policy());
-        check.finish(format!("{} generated cases", self.runs), tally.exercised, untested, self.is_strict)
+        let fails_if_untested = self.is_strict || tally.reaches_nothing(&kinds);
+        check.finish(format!("{} generated cases", self.runs), tally.exercised, untested, fails_if_untested)
     }
 }
 

@@ -74,10 +74,13 @@
 //!
 //! fn two_per_host(swarm: &Cluster) -> Result<(), String> {
 //!     let tasks = swarm.tasks("web");
-//!     match tasks.iter().filter(|task| task.host.as_deref() == Some("manager-1")).count() {
-//!         0..=2 => Ok(()),
-//!         count => Err(format!("manager-1 has {count} replicas")),
+//!     for host in ["manager-1", "worker-1"] {
+//!         let count = tasks.iter().filter(|task| task.host.as_deref() == Some(host)).count();
+//!         if count > 2 {
+//!             return Err(format!("{host} has {count} replicas"));
+//!         }
 //!     }
+//!     Ok(())
 //! }
 //!
 //! let file = "
@@ -114,8 +117,8 @@
 //! let mut swarm = Cluster::builder().workers(1).policy(MostFreeMemory).explained().start();
 //! swarm.docker("service create --name web --replicas 2 --reserve-memory 1g nginx")?;
 //! swarm.run_for(secs(5));
-//! let explanation = swarm.explain("web.2")?;
-//! assert!(explanation.contains("goes to worker-1: it ranks above manager-1 by free MiB (8192 against 7168)"));
+//! let explanation = swarm.explain("web.1")? + &swarm.explain("web.2")?;
+//! assert!(explanation.contains("by free MiB (8192 against 7168)"));
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!

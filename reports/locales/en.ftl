@@ -713,6 +713,14 @@ fault-kill-past = { $count ->
     [one] the engine on { $hosts } was killed
    *[other] the engines on { $hosts } were killed
   }
+fault-reboot-past = { $count ->
+    [one] { $hosts } was rebooted
+   *[other] { $hosts } were rebooted
+    }
+fault-shutdown-past = { $count ->
+    [one] { $hosts } was shut down
+   *[other] { $hosts } were shut down
+    }
 fault-stop-past = { $count ->
     [one] the engine on { $hosts } was shut down
    *[other] the engines on { $hosts } were shut down
@@ -768,6 +776,8 @@ fault-crash = crash of { $target }
 fault-lose-disk = loss of the disk of { $target }
 fault-kill = SIGKILL to the engine on { $target }
 fault-kill-survived = SIGKILL to the engine on { $target }, whose containers survive
+fault-reboot = reboot of { $target }
+fault-shutdown = shutdown of { $target }
 fault-stop = shutdown of the engine on { $target }
 fault-restart = restart of { $target }
 fault-readdress = new address { $address } of { $host }
@@ -1353,7 +1363,7 @@ repair-fixed-mode = keep the mode, or create a new service with the other one; i
 repair-too-few-managers = first bring back or promote managers, so that a majority of those that remain is reachable
 repair-still-manager = run `docker node demote` for the node first
 repair-node-not-down = drain the node, run `docker swarm leave` on it, and remove it once it is Down; its local volumes stay behind
-repair-proxy-flag = replace that flag with the one for the version of Traefik that you run
+repair-proxy-flag = correct or remove that flag, as the manual of your version of Traefik says
 repair-check-port = let the health check ask a port on which the program listens; if it serves no requests, disable the check (`--no-healthcheck`)
 repair-check-program = let the health check run a program that the image has, or install the missing one
 repair-no-command = give the service a command that keeps running, such as `sleep infinity`, or a terminal with `--tty`
@@ -1523,6 +1533,14 @@ entry-lose-disk = { $count ->
 entry-kill = { $count ->
     [1] the engine on { $names } was killed
    *[other] the engines on { $names } were killed
+    }
+entry-reboot = { $count ->
+    [1] { $names } was rebooted
+   *[other] { $names } were rebooted
+    }
+entry-shutdown = { $count ->
+    [1] { $names } was shut down
+   *[other] { $names } were shut down
     }
 entry-stop = { $count ->
     [1] the engine on { $names } shut down
@@ -2234,6 +2252,14 @@ proxy-flag-removed = { $name ->
         [0] { $proxy } exits at its start: "{ $name }" has been removed in Traefik 3
        *[other] { $proxy } exits at its start: "{ $name }" has been removed in Traefik 3 (use --providers.swarm)
       }
+  }
+proxy-unknown-flag = { $name ->
+    [0] { $proxy } exits at its start: its version does not know a flag
+   *[other] { $proxy } exits at its start: its version does not know "{ $name }"
+  }
+proxy-port-taken = { $name ->
+    [0] { $proxy } exits at its start: a flag needs port 8080, which an entry point has
+   *[other] { $proxy } exits at its start: "{ $name }" needs port 8080, which an entry point has
   }
 proxy-flag-too-new = { $name ->
     [0] { $proxy } exits at its start: Traefik 2 does not know a flag (use --providers.docker.swarmMode)
@@ -3061,6 +3087,8 @@ untested-fault = this fault had no effect: { $reason }
     .overlap = Name another host, or end the earlier fault first.
 untested-no-leader = no manager was the leader
     .fix = Move it to a time after the election, or name a host.
+untested-no-host = { $task } had no container
+    .fix = Move it to a time at which that task runs, or name a host.
 untested-disk-not-full = the disk was not full
 untested-push = nothing asked for `{ $image }` after the push
     .fix = Push a tag that a service uses, before an update or a restart of that service.
@@ -3142,6 +3170,8 @@ controller-more = { $count ->
   } left out. `swarm-sim run --details` shows all.
 untested-controller = the controller { $name } has no program, so it never ran
     .fix = Give it with `--controller { $name }=COMMAND`, or in Rust with `Harness::process`.
+untested-controller-fails = the controller { $name } failed in every tick, first with exit code { $code }
+    .fix = `swarm-sim run` shows its requests, and the last line that it printed.
 untested-interrupt = this interrupt had nothing to hit in the tick of { $name } at { $at }
     .fix = The controller makes other requests now. Search again with `swarm-sim storm`.
 untested-claim = this counterexample breaks the claim `{ $claim }` of a Rust test, which is not checked here
@@ -4344,6 +4374,8 @@ net-problem-no-swarm-provider = the proxy reads only labels of containers, which
 net-problem-configuration-file = its configuration file is not read
 net-problem-configuration-folder = its configuration folder is not read
 net-problem-flag-removed = its version no longer has a flag
+net-problem-unknown-flag = its version does not know a flag
+net-problem-port-taken = it needs port 8080 twice
 net-problem-flag-too-new = its version does not have a flag yet
 net-problem-unknown-label = a label has an unknown field
 net-problem-missing-provider = the router refers to a provider that does not run
@@ -4434,7 +4466,7 @@ shell-host-is-frozen = { $host } is frozen. `thaw { $host }` lets it go on.
 shell-moved = The connection to { $dead } is closed. You are on { $host } now.
 shell-rebooted = { $host } is back. The boot is assumed to take { $seconds } s.
 shell-traffic = { $name } sends requests for { $time }, while time passes. `why { $name }` says what became of them.
-shell-traffic-idle = The program of { $name } listens on no port, so it would refuse real requests. Traffic assumes that its tasks answer.
+shell-traffic-idle = The program of { $name } listens on no port, so it refuses the requests.
 shell-ufw-closed = { $host } now drops what other hosts send to { $ports }.
 shell-ufw-all-open = The firewall of { $host } now closes none of Swarm's ports.
 shell-ufw-is-off = The firewall is off, so the rule has no effect before `ufw enable`. That closes every port that no rule allows, unless `ufw default allow` came first.
@@ -4563,7 +4595,6 @@ shell-vagrantfile = Only simple Ruby is understood. Write the names and addresse
 shell-provisioners = The provisioners of the Vagrantfile are not run. Docker is installed; if they also create the swarm, type those commands yourself.
 shell-other-address = { $host } does not have the address { $address } here. `docker-machine ls` shows the addresses.
 shell-exposed-ports = The ports that { $image } exposes are not known, so `-P` leaves them out. Name one with `-p PORT`.
-shell-task-stops = A task is assumed to obey the stop signal. This program really ignores it, and is killed after 10 s with exit code 137.
 shell-compose-anonymous = { $name } gets new anonymous volumes here. A real Compose passes the old ones on.
 shell-engine-port = It is assumed that the engine listens on port { $port }. A real one does so only if it is configured to.
 shell-engine-unknown = No host of this cluster is at { $name }. Without `-H`, and after `unset DOCKER_HOST`, docker uses the engine of this host.

@@ -373,6 +373,8 @@ fault-crash-past = { $hosts } 호스트의 전원이 꺼짐
 fault-lose-disk-past = { $hosts } 호스트가 디스크를 잃음
 fault-restart-past = { $hosts } 호스트가 재시작됨
 fault-kill-past = { $hosts } 호스트의 엔진이 강제 종료됨
+fault-reboot-past = { $hosts } 호스트가 재부팅됨
+fault-shutdown-past = { $hosts } 호스트가 정상 종료됨
 fault-stop-past = { $hosts } 호스트의 엔진이 종료됨
 fault-freeze-past = { $hosts } 호스트의 엔진이 멈춤
 fault-thaw-past = { $hosts } 호스트의 엔진이 다시 동작함
@@ -404,6 +406,8 @@ fault-crash = { $target } 전원 차단
 fault-lose-disk = { $target } 디스크 유실
 fault-kill = { $target } 엔진에 SIGKILL
 fault-kill-survived = { $target } 엔진에 SIGKILL(컨테이너는 유지)
+fault-reboot = { $target } 재부팅
+fault-shutdown = { $target } 정상 종료
 fault-stop = { $target } 엔진 종료
 fault-restart = { $target } 재시작
 fault-readdress = { $host } 주소 변경({ $address })
@@ -854,7 +858,7 @@ repair-fixed-mode = 모드를 그대로 두거나 다른 모드로 새 서비스
 repair-too-few-managers = 남는 매니저의 과반에 연결할 수 있도록 먼저 매니저를 복구하거나 승격하세요
 repair-still-manager = 먼저 그 노드에 `docker node demote` 명령을 실행하세요
 repair-node-not-down = 노드를 드레인하고 그 노드에서 `docker swarm leave` 명령을 실행한 뒤 Down 상태가 되면 제거하세요. 로컬 볼륨은 그 노드에 남습니다
-repair-proxy-flag = 그 플래그를 실행 중인 Traefik 버전에 맞는 것으로 바꾸세요
+repair-proxy-flag = 실행 중인 Traefik 버전의 문서에 맞게 그 플래그를 고치거나 없애세요
 repair-check-port = 헬스 체크가 프로그램이 수신하는 포트를 확인하게 하세요. 요청을 받지 않는 프로그램이라면 헬스 체크를 끄세요(`--no-healthcheck`)
 repair-check-program = 헬스 체크가 이미지에 있는 프로그램을 실행하게 하거나 없는 프로그램을 설치하세요
 repair-no-command = 서비스에 `sleep infinity`처럼 계속 실행되는 명령을 주거나 `--tty` 옵션으로 터미널을 주세요
@@ -998,6 +1002,8 @@ entry-unlocked = { $host } 노드의 잠금이 풀린
 entry-crash = { $names } 노드에 장애가 난
 entry-lose-disk = { $names } 노드가 디스크를 잃은
 entry-kill = { $names } 노드의 엔진이 강제 종료된
+entry-reboot = { $names } 노드가 재부팅된
+entry-shutdown = { $names } 노드가 정상 종료된
 entry-stop = { $names } 노드의 엔진이 종료된
 entry-restart = { $names } 노드가 다시 시작된
 entry-readdress = { $host } 노드가 새 주소({ $address })를 받은
@@ -1619,6 +1625,14 @@ proxy-flag-removed = { $name ->
        *[other] { $proxy } 프록시가 시작하자마자 종료됨: "{ $name }" 플래그는 Traefik 3에서 제거됨(--providers.swarm 옵션을 쓰세요)
       }
   }
+proxy-unknown-flag = { $name ->
+    [0] { $proxy } 프록시가 시작하자마자 종료됨: 이 버전에 없는 플래그를 씀
+   *[other] { $proxy } 프록시가 시작하자마자 종료됨: 이 버전에는 "{ $name }" 플래그가 없음
+  }
+proxy-port-taken = { $name ->
+    [0] { $proxy } 프록시가 시작하자마자 종료됨: 플래그에 필요한 8080번 포트를 엔트리 포인트가 사용 중임
+   *[other] { $proxy } 프록시가 시작하자마자 종료됨: "{ $name }" 플래그에 필요한 8080번 포트를 엔트리 포인트가 사용 중임
+  }
 proxy-flag-too-new = { $name ->
     [0] { $proxy } 프록시가 시작하자마자 종료됨: Traefik 2에는 그 플래그가 없음(--providers.docker.swarmMode 옵션을 쓰세요)
    *[other] { $proxy } 프록시가 시작하자마자 종료됨: Traefik 2에는 "{ $name }" 플래그가 없음(--providers.docker.swarmMode 옵션을 쓰세요)
@@ -2210,6 +2224,8 @@ untested-fault = 이 장애는 효과가 없었음: { $reason }
     .overlap = 다른 호스트를 지정하거나 이전 장애를 먼저 끝내세요.
 untested-no-leader = 리더인 매니저가 없었음
     .fix = 선거가 끝난 뒤로 옮기거나 호스트를 지정하세요.
+untested-no-host = { $task } 태스크의 컨테이너가 없었음
+    .fix = 그 태스크가 실행 중인 시점으로 옮기거나 호스트를 지정하세요.
 untested-disk-not-full = 디스크가 가득 차 있지 않았음
 untested-push = 푸시 이후 `{ $image }` 이미지를 요청한 곳이 없음
     .fix = 서비스가 쓰는 태그를 그 서비스의 업데이트나 재시작 전에 푸시하세요.
@@ -2279,6 +2295,8 @@ controller-same = 틱 { $count }개에서 같은 내용이 반복됨
 controller-more = { $count }줄을 생략했습니다. `swarm-sim run --details` 명령으로 모두 볼 수 있습니다.
 untested-controller = { $name } 컨트롤러에 프로그램이 없어 실행되지 않음
     .fix = `--controller { $name }=COMMAND` 옵션이나 Rust의 `Harness::process` 메서드로 지정하세요.
+untested-controller-fails = { $name } 컨트롤러가 모든 틱에서 실패함(첫 종료 코드 { $code })
+    .fix = `swarm-sim run` 명령이 컨트롤러의 요청과 마지막 출력 줄을 보여 줍니다.
 untested-interrupt = { $at } 틱에서 { $name } 컨트롤러의 요청에 이 인터럽트를 적용할 수 없었음
     .fix = 컨트롤러가 이제 다른 요청을 보냅니다. `swarm-sim storm` 명령으로 다시 탐색하세요.
 untested-claim = 이 반례는 Rust 테스트의 `{ $claim }` 속성을 위반하지만 여기서는 확인하지 않음
@@ -3421,6 +3439,8 @@ net-problem-no-swarm-provider = 프록시가 컨테이너 레이블만 읽으며
 net-problem-configuration-file = 설정 파일은 읽지 않음
 net-problem-configuration-folder = 설정 폴더는 읽지 않음
 net-problem-flag-removed = 이 버전에서 없어진 플래그를 씀
+net-problem-unknown-flag = 이 버전에 없는 플래그를 씀
+net-problem-port-taken = 8080번 포트를 두 번 사용함
 net-problem-flag-too-new = 이 버전에 아직 없는 플래그를 씀
 net-problem-unknown-label = 레이블에 알 수 없는 필드가 있음
 net-problem-missing-provider = 라우터가 실행 중이 아닌 프로바이더를 참조함
@@ -3571,7 +3591,7 @@ shell-host-is-frozen = { $host } 호스트가 멈춰 있습니다. `thaw { $host
 shell-moved = { $dead } 연결이 끊겼습니다. 지금은 { $host }에 있습니다.
 shell-rebooted = { $host } 호스트가 다시 켜졌습니다. 부팅 시간은 { $seconds }초로 가정합니다.
 shell-traffic = 시간이 흐르는 동안 { $name }에서 { $time } 동안 요청을 보냅니다. 결과는 `why { $name }` 명령으로 볼 수 있습니다.
-shell-traffic-idle = { $name } 서비스의 프로그램은 어떤 포트도 열지 않으므로 실제 요청은 거부됩니다. 트래픽은 태스크가 응답한다고 가정합니다.
+shell-traffic-idle = { $name } 서비스의 프로그램은 어떤 포트도 열지 않으므로 요청을 거부합니다.
 shell-ufw-closed = 이제 { $host }에서는 다른 호스트가 { $ports } 포트로 보내는 패킷을 버립니다.
 shell-ufw-all-open = 이제 { $host }의 방화벽은 스웜 포트를 막지 않습니다.
 shell-ufw-is-off = 방화벽이 꺼져 있어 `ufw enable` 전에는 규칙이 적용되지 않습니다. 먼저 `ufw default allow`를 하지 않으면, 켤 때 허용하지 않은 포트가 모두 닫힙니다.
@@ -3716,7 +3736,6 @@ shell-vagrantfile = 간단한 Ruby만 읽을 수 있습니다. 이름과 주소�
 shell-provisioners = Vagrantfile의 프로비저너는 실행하지 않습니다. Docker는 설치되어 있습니다. 프로비저너가 스웜도 만든다면 그 명령은 직접 입력하세요.
 shell-other-address = 여기서 { $host } 호스트의 주소는 { $address }이(가) 아닙니다. 주소는 `docker-machine ls`로 확인하세요.
 shell-exposed-ports = { $image } 이미지가 노출하는 포트를 알 수 없어 `-P`로는 게시되지 않습니다. `-p 포트`로 지정하세요.
-shell-task-stops = 태스크는 중지 시그널을 따른다고 가정합니다. 실제로는 이 프로그램이 시그널을 무시하므로 10초 뒤 종료 코드 137로 강제 종료됩니다.
 shell-compose-anonymous = 여기서는 { $name } 컨테이너의 익명 볼륨을 새로 만듭니다. 실제 Compose는 기존 볼륨을 그대로 넘겨줍니다.
 shell-engine-port = 엔진이 { $port } 포트에서 대기한다고 가정합니다. 실제 엔진은 그렇게 설정했을 때만 대기합니다.
 shell-engine-unknown = 이 클러스터에는 { $name } 호스트가 없습니다. `-H`를 빼고 `unset DOCKER_HOST`를 입력하면 docker가 현재 호스트의 엔진을 씁니다.

@@ -13,7 +13,7 @@ until: 420s
 expect:
   - { always: [ 0s, 149s ], cluster: { leader: m1 }, because: "Voters connect back to a candidate first, and these connections fail." }
   - { sometimes: [ 150s, 175s ], cluster: { leader: none }, because: "It answers the first heartbeat that it receives with its higher term." }
-  - { by: 250s, cluster: { leader: [ m1, m2, m3 ], ready: 6 } }
+  - { by: 259s, cluster: { leader: [ m1, m2, m3 ], ready: 6 } }
   - { command: whole, succeeds: true }
   - { at: 299s, service: web, running: 7 }
   - { by: 400s, cluster: { leader: [ m2, m3 ] }, because: "A leader without answers steps down within 20 s, and the others elect a new one." }

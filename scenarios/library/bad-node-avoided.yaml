@@ -27,3 +27,4 @@ expect:
   - { between: [ 480s, 482s ], task: app.1, node: worker2, because: "Failures are counted per version of the service." }
   - { at: 500s, service: app, update: paused }
   - { always: [ 5s, 500s ], task: keep.1, node: worker1 }
+  - { sometimes: [ 495s, 500s ], service: app, running: 0, because: "The new version has not failed five times yet." }

@@ -24,7 +24,7 @@ timeline:
   - { at: 20s, docker: "service create --detach --name c7 --reserve-memory 1g app" }
   # Without reservations, all weights are equal, and binpack takes the engine with the most tasks.
   - { at: 60s, docker: "service create --detach --name p --replicas 6 nginx" }
-  - { at: 90s, fault: { crash: node-2 } }
+  - { at: 90s, fault: { crash: { host_of: c1.1 } } }
 until: 130s
 expect:
   # Which of the empty engines is filled first is a tie.
@@ -46,3 +46,5 @@ expect:
     task: c7.1
     error: "insufficient resources on 2 nodes"
     because: "Standalone Swarm would do nothing. Swarm mode tries to replace the lost tasks, but has no more room for them than for c7."
+  - { at: 130s, service: c1, pending: 1 }
+  - { at: 130s, service: c2, pending: 1, because: "It was on the same engine." }

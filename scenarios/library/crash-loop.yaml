@@ -27,3 +27,6 @@ expect:
   - { sometimes: [ 130s, 135s ], service: b, running: 1, because: "With a new spec, the count starts again." }
   - { always: [ 165s, 200s ], service: b, running: 0 }
   - { command: force, succeeds: true }
+  - { sometimes: [ 190s, 200s ], service: a, running: 0 }
+  - { sometimes: [ 190s, 200s ], service: c, running: 0 }
+  - { at: 200s, service: b, update: paused }

@@ -8,6 +8,9 @@ cluster:
   workers:
     - { name: worker1, cpus: 2, memory: 2g, ip: 192.168.56.11 }
     - { name: worker2, cpus: 2, memory: 2g, ip: 192.168.56.12 }
+images:
+  # It is a cache here, so a new task needs no data.
+  redis: { like: redis, data: ~ }
 timeline:
   - { at: 0s, docker: "service create --replicas 3 --name redis --update-delay 10s redis:3.0.6" }
   - { at: 30s, docker: "service update --image redis:3.0.7 redis" }

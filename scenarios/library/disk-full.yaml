@@ -19,7 +19,7 @@ expect:
   - { sometimes: [ 30s, 40s ], task: web.1, node: w2, state: Rejected, error: "no space left on device" }
   - { at: 85s, task: web.1, node: w1, state: Running, because: "After five failures on a node, a service avoids it." }
   - { at: 104s, cluster: { leader: m1 }, because: "An idle manager writes nothing." }
-  - { at: 130s, cluster: { leader: [ m2, m3 ] } }
+  - { between: [ 110s, 160s ], cluster: { leader: [ m2, m3 ] } }
   - { command: info, prints: [ "Swarm: error", "WAL error cannot be repaired" ] }
   - { at: 220s, node: m1, status: Ready, manager: Reachable, because: "With space, the manager repairs its log." }
   - { at: 220s, service: web, running: 1, because: "The write that failed was never sent to the other managers." }

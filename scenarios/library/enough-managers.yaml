@@ -4,7 +4,7 @@
 name: enough-managers
 about: A service heals after the loss of the leader and a worker only if there were at least three managers.
 params: { managers: 3 }
-cluster: { managers: "${managers}", workers: 3, settings: { ties: seeded } }
+cluster: { managers: "${managers}", workers: 3 }
 timeline:
   - { at: 0s, docker: "service create --name web --replicas 6 --constraint node.role==worker nginx" }
   - { at: 60s, fault: { crash: [ manager-1, worker-1 ] } }

@@ -26,3 +26,5 @@ expect:
   - { at: 160s, service: loop, tasks: { min: 1, max: 2 }, because: "Only the live task is kept." }
   - { at: 160s, service: calm, running: 2, tasks: 2 }
   - { at: 160s, service: tries, tasks: 4, because: "The slot gets no new task, so the limit is not applied." }
+  - { sometimes: [ 170s, 180s ], service: loop, running: 0 }
+  - { at: 180s, service: tries, running: 0 }

@@ -1,14 +1,11 @@
-# `like` takes the description of a known image: its ports, its data, and a usual time to start.
+# The simulator knows these images: their ports, their data, and a usual time to start.
 name: known-images
 about: RabbitMQ without a host name finds no data, and PostgreSQL 17 cannot read that of 16.
 cluster: { managers: [ m1 ] }
-images:
-  postgres: { like: postgres }
-  rabbitmq: { like: rabbitmq }
 timeline:
   - at: 0s
     docker:
-      - service create --detach --name db --mount source=db,target=/var/lib/postgresql/data postgres:16
+      - service create --detach --name db --env POSTGRES_HOST_AUTH_METHOD=trust --mount source=db,target=/var/lib/postgresql/data postgres:16
       - service create --detach --name queue --mount source=queue,target=/var/lib/rabbitmq rabbitmq:4
       - service create --detach --name named --hostname named --mount source=named,target=/var/lib/rabbitmq rabbitmq:4
       - service create --detach --name backup postgres:16 sh -c 'while pg_dump -h db; do sleep 1h; done'

@@ -17,3 +17,4 @@ until: 60s
 expect:
   - { always: [ 20s, 60s ], service: web, running: { min: 5 }, because: "The update does not get past its first task." }
   - { sometimes: [ 22s, 30s ], service: web, running: 5 }
+  - { at: 60s, service: web, update: [ paused, rollback_completed ] }

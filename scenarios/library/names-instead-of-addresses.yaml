@@ -8,6 +8,9 @@ cluster:
   workers:
     - { name: worker1, cpus: 2, memory: 2g, ip: 192.168.56.11 }
     - { name: worker2, cpus: 2, memory: 2g, ip: 192.168.56.12 }
+images:
+  # It is a cache here, so a new task needs no data.
+  redis: { like: redis, data: ~ }
 timeline:
   - { at: 0s, docker: "network create -d overlay backend" }
   - { at: 2s, docker: "service create --detach --name db --network backend --replicas 3 redis" }
@@ -33,3 +36,4 @@ expect:
   - { over: [ 51s, 53s ], traffic: by-tasks, unresolved: { min: 10 } }
   - { over: [ 56s, 70s ], traffic: by-name, failed: 0, because: "The new task is reached through the same virtual address." }
   - { over: [ 56s, 70s ], traffic: by-tasks, failed: 0 }
+  - { over: [ 56s, 70s ], traffic: by-address, ok: 0, because: "All of its cached addresses are gone." }

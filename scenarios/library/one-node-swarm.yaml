@@ -44,3 +44,4 @@ expect:
   - { command: force, prints: [ "Node left the swarm.\n", " Swarm: inactive\n" ] }
   - { command: after, fails: "This node is not a swarm manager." }
   - { at: 44s, cluster: { leader: none } }
+  - { at: 45s, service: helloworld, alive: 0 }

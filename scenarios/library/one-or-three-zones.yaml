@@ -14,7 +14,6 @@ cluster:
     - { name: w1, zone: az1, labels: { az: az1 } }
     - { name: w2, zone: "${second}", labels: { az: "${second}" } }
     - { name: w3, zone: "${third}", labels: { az: "${third}" } }
-  settings: { ties: seeded }
 timeline:
   - { at: 0s, docker: "service create --name web --replicas 3 --placement-pref spread=node.labels.az nginx:1.27" }
   # Swarm does not move tasks back to a zone that has returned. A deployment does.

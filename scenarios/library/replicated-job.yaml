@@ -30,8 +30,8 @@ expect:
   - { at: 25s, task: batch.5, state: Complete, desired: Complete, because: "The six slots are numbered from 0." }
   - { sometimes: [ 40s, 50s ], service: batch, running: 2, because: "Every update of a job runs it again." }
   - { at: 75s, service: batch, running: 0, tasks: 12 }
-  - { at: 110s, service: flaky, tasks: 3, running: 0, because: "There is one attempt and two restarts." }
+  - { at: 110s, service: flaky, tasks: 3, running: 0, completed: 0, because: "There is one attempt and two restarts." }
   - { command: config, fails: "Jobs may not have an update config" }
   - { at: 129s, service: long, running: 1 }
   - { between: [ 139s, 146.7s ], node: worker1, status: Down }
-  - { at: 300s, service: long, tasks: 1, because: "A job ignores the state of nodes: its task is only orphaned a day after the node went Down." }
+  - { at: 300s, service: long, tasks: 1, completed: 0, because: "A job ignores the state of nodes: its task is only orphaned a day after the node went Down." }

@@ -17,4 +17,6 @@ until: 90s
 expect:
   - { over: [ 5s, 20s ], traffic: users, availability: { min: 100% }, p99: 110ms, because: "The replicas are only 60 % busy." }
   - { over: [ 22s, 25s ], traffic: users, availability: { max: 10% }, because: "The burst makes requests wait longer than their timeout." }
+  - { traffic: burst, failed: { min: 1 } }
+  - { traffic: users, failed: { min: 1 } }
   - { service: web, downtime: { max: 0s }, because: "No task fails, so Swarm sees nothing to repair." }

@@ -35,3 +35,4 @@ expect:
     because: "When five replicas were desired again, the two stopping tasks still counted, and the service has not been checked since."
   - { at: 165s, service: other, running: 5, because: "With the default condition, they do not count." }
   - { at: 180s, service: five, running: 5, because: "Any change of the service triggers a new check." }
+  - { at: 200s, task: pet.1, state: Shutdown }

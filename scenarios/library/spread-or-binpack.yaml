@@ -26,3 +26,4 @@ expect:
     service: analytics
     tasks: 3
     because: "They need 9 of the 12 free CPUs. After spread, each node has only 2 left, so all three stay pending."
+  - { at: 60s, task: analytics.1, state: [ Pending, Running ] }

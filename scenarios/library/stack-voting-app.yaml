@@ -23,7 +23,7 @@ timeline:
           deploy: { replicas: 2 }
         redis: { image: "redis:7", networks: [ frontend ] }
         worker: { image: "worker:1", networks: [ frontend, backend ], depends_on: [ redis, db ] }
-        db: { image: "postgres:17", networks: [ backend ] }
+        db: { image: "postgres:17", environment: [ POSTGRES_HOST_AUTH_METHOD=trust ], networks: [ backend ] }
         result: { image: "result:1", ports: [ "5001:80" ], networks: [ backend ], depends_on: [ db ] }
       networks: { frontend: {}, backend: {} }
   - { at: 60s, docker: "stack services vote" }

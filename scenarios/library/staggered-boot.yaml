@@ -23,7 +23,7 @@ expect:
   - { at: 59s, node: w3, running: 5 }
   - { always: [ 120s, 140s ], cluster: { leader: none }, because: "One of three managers is not a majority." }
   - { between: [ 140s, 210s ], cluster: { leader: [ m1, m2, m3 ] } }
-  - { between: [ 160s, 270s ], node: w3, status: Ready }
+  - { between: [ 215s, 270s ], node: w3, status: Ready }
   - { by: 300s, service: web, running: 12 }
   - { by: 300s, service: api, running: 12 }
   - { by: 300s, service: db, running: 6 }

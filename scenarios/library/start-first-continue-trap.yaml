@@ -9,7 +9,7 @@ cluster:
     - { name: worker1, cpus: 2, memory: 2g, ip: 192.168.56.11 }
     - { name: worker2, cpus: 2, memory: 2g, ip: 192.168.56.12 }
 images:
-  "api:2": { exit: { code: 1, after: 1ms } }
+  "api:2": { exit: { code: 1, after: 0s } }
 timeline:
   - { at: 0s, docker: "service create --name api --restart-delay 10s --update-order start-first --update-failure-action continue --update-monitor 200ms api:1" }
   - { at: 0s, docker: "service create --name safe --restart-delay 10s --update-order start-first --update-failure-action pause --update-monitor 200ms api:1" }

@@ -8,7 +8,6 @@ params: { managers: 3 }
 cluster:
   managers: "${managers}"
   workers: 3
-  settings: { ties: seeded }
 timeline:
   - { at: 0s, docker: "service create --name web --replicas 1 --constraint node.role==worker nginx:1.27" }
 failures:

@@ -7,7 +7,6 @@ params: { replicas: 2, mtbf: 30d, mttr: 1h }
 cluster:
   managers: 3
   workers: 3
-  settings: { ties: seeded }
 timeline:
   - { at: 0s, docker: "service create --name web --replicas ${replicas} --publish 8080:80 nginx:1.27" }
   - { at: 30s, traffic: { name: users, to: "web:8080", through: all, check: {}, rate: 10/s } }

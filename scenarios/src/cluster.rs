@@ -307,10 +307,11 @@ impl Cluster {
         all.find(|(id, _)| *id == traffic).expect("the source belongs to this cluster").1
     }
 
-    /// The store of the managers, with all nodes, services and tasks; none if no manager runs. See [`View::store`].
+    /// The store of the managers, with all nodes, services and tasks; the last committed one while no manager runs. It only moves
+    /// forward. None if there has never been a swarm.
     #[must_use]
     pub fn store(&self) -> Option<&Store> {
-        self.simulation.view().store()
+        self.simulation.view().committed_store()
     }
 
     /// All facts so far, in order. Empty if the cluster keeps none.

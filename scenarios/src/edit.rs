@@ -3,6 +3,7 @@ pub mod document;
 pub mod editor;
 pub mod yaml;
 
+use std::borrow::Cow;
 use std::ops::RangeInclusive;
 
 use serde_json::Value;
@@ -11,7 +12,7 @@ use sim_core::model::setup::Ties;
 use stacks::syntax::Form;
 
 use self::document::{Document, ROOT};
-use self::editor::{Edit, New, Style, apply, put, quoted};
+use self::editor::{Edit, New, Splice, Style, apply, put, quoted};
 use crate::error::{Location, Problem, ScenarioError, ScenarioErrors};
 use crate::source::SourceText;
 use crate::yaml::to_json;
@@ -35,6 +36,7 @@ pub fn with_entries(text: &str, file_name: &str, new: &[Value]) -> Result<String
         let inline = yaml::inline(entry);
         New::Written(inline.clone(), script_block(entry).unwrap_or_else(|| vec![inline]))
     };
+    let text = &*if new.is_empty() { text.into() } else { with_absolute_times(text) };
     edited(text, file_name, "timeline", |document| match document.written_entry(ROOT, "timeline") {
         _ if new.is_empty() => Some(Edit::default()),
         Some((key, list)) if !document.is_null(list) => {
@@ -52,6 +54,28 @@ pub fn with_entries(text: &str, file_name: &str, new: &[Value]) -> Result<String
         }
         Some(_) | None => set(document, &["timeline"], New::List(new.iter().map(item).collect())),
     })
+}
+
+/// The text with the time since the start in each entry that counts from the one before, so that entries can be put between them.
+pub(crate) fn with_absolute_times(text: &str) -> Cow<'_, str> {
+    let absolute = || {
+        let document = Document::of_scenario(text)?;
+        let Form::List(items) = document.form(document.get(ROOT, "timeline")?) else { return None };
+        let (mut before, mut splices) = ("0s".to_owned(), Vec::new());
+        for at in items.iter().filter_map(|item| document.get(*item, "at")) {
+            let written = document.scalar(at)?;
+            let Some(span) = written.strip_prefix('+') else {
+                written.clone_into(&mut before);
+                continue;
+            };
+            // Durations add up when they are joined, also if one is a parameter.
+            before.push_str(span);
+            before = units::duration(&before).map_or(before.clone(), |sum| sum.to_string());
+            splices.push(Splice { range: document.head(at), text: quoted(&before) });
+        }
+        apply(text, 0, &splices.iter().collect::<Vec<_>>())
+    };
+    text.contains('+').then(absolute).flatten().map_or(text.into(), Cow::Owned)
 }
 
 /// The YAML lines of an entry with a multi-line script, which is written as a `|` block. `None` for other entries, and
@@ -107,6 +131,18 @@ fn with_scalar(text: &str, file_name: &str, key: &str, value: &str) -> Result<St
         let may_be_json = document.is_flow(ROOT) && document.written_entry(ROOT, key).is_none();
         set(document, &[key], New::Value(if may_be_json { quoted(value) } else { value.to_owned() }))
     })
+}
+
+/// Appends to the list `expect`. None if the text gives it in a form that cannot be edited.
+pub(crate) fn with_expectation(text: &str, expectation: &Value) -> Option<String> {
+    let item = New::Written(yaml::inline(expectation), vec![yaml::inline(expectation)]);
+    let edit = |document: &Document<'_>| match document.written_entry(ROOT, "expect") {
+        Some((key, list)) if let Form::List(items) = document.form(list) => {
+            Edit::of_items(document, (key, list), &[(items.len(), item)])
+        }
+        Some(_) | None => set(document, &["expect"], New::List(vec![item])),
+    };
+    edited(text, "", "expect", edit).ok()
 }
 
 /// Adds a top-level key that the file lacks. `value` is YAML in flow style. The other lines keep their numbers, and a text that

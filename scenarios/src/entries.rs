@@ -46,7 +46,7 @@ impl WrittenEntry {
     /// The entries of the text from which a scenario was read, in the order of their times.
     #[must_use]
     pub fn all(text: &str, scenario: &Scenario) -> Vec<WrittenEntry> {
-        let mut file = edit::value(text).unwrap_or_default();
+        let mut file = edit::value(&edit::with_absolute_times(text)).unwrap_or_default();
         let written = file["timeline"].as_array().map_or(0, Vec::len);
         let duration = |value: &Value| {
             let mut text = value.as_str()?.to_owned();

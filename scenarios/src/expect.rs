@@ -153,11 +153,11 @@ pub enum ServiceCondition {
     /// All tasks in the store, in any state.
     Tasks(Bounds),
     /// The update state; none if there is no status.
-    Update(Option<UpdateState>),
+    Update(Vec<Option<UpdateState>>),
     /// The containers whose processes really run, whatever the managers know.
     Alive(Bounds),
     /// What has become of its data.
-    Data(DataCondition),
+    Data(Vec<DataCondition>),
     /// A service level objective.
     Objective(Objective),
 }
@@ -188,15 +188,15 @@ impl ServiceCondition {
     }
 }
 
-/// A condition on a node.
+/// A condition on a node. A state must be one of those in its list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NodeCondition {
     /// Its status; none if there is no such node object.
-    Status(Option<NodeState>),
+    Status(Vec<Option<NodeState>>),
     /// Its availability.
-    Availability(Availability),
+    Availability(Vec<Availability>),
     /// Docker's MANAGER STATUS column; none if it is empty.
-    Manager(Option<ManagerCondition>),
+    Manager(Vec<Option<ManagerCondition>>),
     /// Tasks on the node that are RUNNING and should be.
     Running(Bounds),
     /// The containers whose processes really run, whatever the managers know.
@@ -234,13 +234,13 @@ impl ManagerCondition {
     }
 }
 
-/// A condition on a task.
+/// A condition on a task. A state must be one of those in its list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TaskCondition {
     /// Its observed state.
-    State(TaskState),
+    State(Vec<TaskState>),
     /// Its desired state.
-    Desired(TaskState),
+    Desired(Vec<TaskState>),
     /// It is on one of these hosts.
     Node(Vec<HostId>),
     /// Its error contains this text.

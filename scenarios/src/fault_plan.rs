@@ -13,7 +13,12 @@ use self::distribution::{draw, draw_first};
 /// False for a set-up with `failures`, faults of the `leader` or fast-forward. Its run is not known while a script is played.
 #[must_use]
 pub fn takes_scripts(setup: &Setup) -> bool {
-    setup.generated.is_none() && setup.fast_forward.is_none()
+    FaultPlan::of(setup).is_none_or(|plan| plan.processes.is_empty()) && setup.fast_forward.is_none()
+}
+
+/// True if no entry of a timeline is worked out before the run.
+pub(crate) fn has_fixed_timeline(setup: &Setup) -> bool {
+    setup.generated.is_none() && setup.fast_forward.is_none() && setup.shell.is_none()
 }
 
 /// The failures of one process before a time, in order.
@@ -32,7 +37,7 @@ pub(crate) fn draw_process(
             return None;
         }
         let lasts = process.repair.map(|repair| draw(repair, &mut repairs));
-        let outage = Outage { at, lasts, faults: Arc::clone(&process.faults) };
+        let outage = Outage { at, lasts, faults: Arc::clone(&process.faults), task: None };
         at = at + lasts.unwrap_or_default() + draw(process.between, &mut failures);
         Some(outage)
     })

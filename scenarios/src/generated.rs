@@ -27,8 +27,8 @@ pub(crate) fn generate(setup: &mut Setup, seed: u64) {
     }
 }
 
-/// Takes the faults of the leader out of a timeline, and returns them with their placeholder, for a swarm that elects other
-/// leaders than the simulated one.
+/// Takes the faults of the leader and of `host_of` out of a timeline, and returns them with their placeholder, for a swarm that
+/// chooses other hosts than the simulated one.
 pub fn take_faults_of_leader(setup: &mut Setup, seed: u64) -> Vec<Outage> {
     let outages =
         FaultPlan::of(setup).map(|plan| crate::fault_plan::draw_outages(plan, seed)).unwrap_or_default();
@@ -61,6 +61,38 @@ pub(crate) fn generate_from(setup: &mut Setup, seed: u64, outages: &[Outage]) {
     setup.generated = Some(Arc::new(generated));
 }
 
+/// Plays scripts in a set-up without failure processes. What they do can move the hosts that its faults aim at, and these faults can
+/// change what they do, so they are played until the two agree. Each round settles at least one more fault, in order of time.
+///
+/// `setup_of` gives the set-up that repeats what the scripts have done.
+pub(crate) fn with_scripts<T>(
+    base: &Setup,
+    seed: u64,
+    mut play: impl FnMut(Setup) -> T,
+    setup_of: fn(&T) -> Setup,
+) -> T {
+    let Some(plan) = FaultPlan::of(base) else { return play(base.clone()) };
+    let aimed_in = |setup: &Setup| {
+        let (mut probe, mut outages) = (setup.clone(), plan.of_leader.clone());
+        generate_from(&mut probe, seed, &[]);
+        aim_at_leaders(&mut outages, &probe, seed);
+        outages
+    };
+
+    let mut outages = aimed_in(base);
+    let mut rounds_left = outages.len();
+    loop {
+        let mut setup = base.clone();
+        generate_from(&mut setup, seed, &outages);
+        let played = play(setup);
+        let now_aimed = aimed_in(&setup_of(&played));
+        if now_aimed == outages || rounds_left == 0 {
+            return played;
+        }
+        (outages, rounds_left) = (now_aimed, rounds_left - 1);
+    }
+}
+
 /// Runs a set-up, and aims each of the outages at the leader of its time. They must be in order of time. One that finds no
 /// leader has no faults afterwards.
 fn aim_at_leaders(outages: &mut [Outage], setup: &Setup, seed: u64) {
@@ -72,7 +104,7 @@ fn aim_at_leaders(outages: &mut [Outage], setup: &Setup, seed: u64) {
         if just_before > cluster.now() {
             cluster.run_for(just_before.since(cluster.now()));
         }
-        let host = cluster.simulation().view().leader();
+        let host = leader::host_in(cluster.simulation(), outage.task.as_deref());
         outage.faults = host.map(|host| leader::aimed_at(&outage.faults, host)).unwrap_or_default().into();
         cluster.schedule_faults(outage.at.since(cluster.now()), outage.faults.to_vec(), outage.lasts);
     }
@@ -100,7 +132,10 @@ fn add(setup: &mut Setup, outages: &[Outage], entries: &mut SortedMap<SimTime, V
     let mut repairs = SortedSet::new();
     for outage in outages {
         if outage.faults.is_empty() {
-            timeline.push(TimelineEntry { at: outage.at, stimulus: Stimulus::Note(NO_LEADER.into()) });
+            let no_container =
+                |task| format!("{task} has no container now, so the fault of its host does not happen");
+            let note = outage.task.as_ref().map_or_else(|| NO_LEADER.to_owned(), no_container);
+            timeline.push(TimelineEntry { at: outage.at, stimulus: Stimulus::Note(note.into()) });
         }
         for fault in outage.faults.iter() {
             let of = timeline.len();

@@ -1,21 +1,14 @@
-//! The setting `health_checks`, and what remains assumed about a check when its command is evaluated.
+//! What remains assumed about a health check when its command is evaluated.
 
 use sim_core::kernel::SortedSet;
 use sim_core::model::program::check::CheckVerdict;
 use sim_core::model::{HostId, ServiceSpec, Setup};
 use sim_core::proxy::traefik::labels::TraefikLabels;
 
-/// The key of the setting under `cluster.settings`.
-pub const SETTING: &str = "health_checks";
-/// Its default: a check passes when the image says so.
-pub const BY_IMAGE: &str = "by-image";
-/// Its value for stack files, the playground and missions: the command of a check is evaluated.
-pub const BY_COMMAND: &str = "by-command";
-
 /// The most services that the sentence about their checks names.
 const NAMED_MAX: usize = 8;
 
-/// True if the command of the health check of a service cannot be evaluated, although the set-up asks for that.
+/// True if the command of the health check of a service cannot be evaluated.
 #[must_use]
 pub fn is_unknown(spec: &ServiceSpec, setup: &Setup) -> bool {
     CheckVerdict::on_usual_host(&spec.task.container, setup) == Some(CheckVerdict::Unknown)

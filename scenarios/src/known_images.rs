@@ -1,7 +1,8 @@
 //! Images that many stacks use, such as PostgreSQL and Traefik: their ports, their data, and a usual time to start.
 //!
-//! An entry of `images` takes one with `like: postgres`, and [`describe`] gives them to the services of a stack. The data is
+//! They apply wherever their name appears, and an entry of `images` takes one with `like: postgres`. The data is
 //! in `known_images/images.yaml`, which is parsed when it is first needed.
+mod automatic;
 mod fit;
 mod like;
 mod stack;
@@ -13,9 +14,11 @@ use sim_core::kernel::{SimDuration, SortedMap};
 use sim_core::model::ContainerSpec;
 use sim_core::model::image::ImageReference;
 
+pub use self::automatic::remove;
+pub(crate) use self::automatic::{Fitting, is_proxy};
 pub use self::fit::last_check;
 pub(crate) use self::like::expand;
-pub use self::stack::{ImagesFile, describe, entries, entries_for, sentence};
+pub use self::stack::{ImagesFile, describe, entries_for, sentence};
 pub use crate::specs::services_of;
 use crate::{edit, units};
 

@@ -43,7 +43,7 @@ pub mod source_map;
 mod specs;
 mod statements;
 pub mod ties;
-mod unexpected;
+pub mod unexpected;
 mod untested;
 mod words;
 pub mod yaml;

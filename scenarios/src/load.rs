@@ -1,5 +1,6 @@
 //! The constructors that take all steps up to a run: they read a text, resolve it, and play its scripts.
 mod assemble;
+mod migration;
 mod scripts;
 
 use std::sync::Arc;
@@ -8,8 +9,8 @@ use sim_core::model::{ServiceSpec, Setup};
 use sim_core::{Keep, Simulation};
 use stacks::Client;
 
-pub(crate) use self::scripts::played_with;
 use self::scripts::resolve_and_play;
+pub(crate) use self::scripts::{aim_again, played_with};
 use crate::fault_plan::FaultPlan;
 use crate::generated;
 use crate::known_images::{self, ImagesFile};
@@ -88,6 +89,13 @@ pub fn parse_without(
             known_images::expand(root, &source, &options.sets, services)
         })?;
         let written = file.timeline.len();
+        // An entry keeps its time if the one from which it counts is left out. Durations add up when they are joined.
+        for index in (1..written).filter(|index| omitted.contains(&(index - 1))) {
+            if let Some(span) = file.timeline[index].value.at.value.strip_prefix('+') {
+                file.timeline[index].value.at.value =
+                    format!("{}{span}", file.timeline[index - 1].value.at.value);
+            }
+        }
         let kept = file.timeline.into_iter().enumerate().filter(|(index, _)| !omitted.contains(index));
         file.timeline = kept.map(|(_, entry)| entry).collect();
         Ok::<_, ScenarioErrors>((file, written))
@@ -101,7 +109,8 @@ pub fn parse_without(
         (fitted, _) = read(&known_images::services_of(&scenario.setup))?;
         scenario = load(&fitted)?;
     }
-    if let Some(plan) = FaultPlan::of(&scenario.setup) {
+    // Scripts have aimed the faults of the plan already.
+    if let Some(plan) = FaultPlan::of(&scenario.setup).filter(|_| scenario.setup.shell.is_none()) {
         let omitted = omitted.iter().filter_map(|index| index.checked_sub(written)).collect();
         FaultPlan { omitted, ..plan.clone() }.store_in(&mut scenario.setup);
         generated::generate(&mut scenario.setup, scenario.seed);

@@ -29,10 +29,11 @@ pub(crate) mod sites;
 pub(crate) mod timeline;
 mod traffic;
 
+use sim_core::Simulation;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
+use sim_core::model::Setup;
 use sim_core::model::setup::{Images, Origin, Traffic};
-use sim_core::model::{HostId, Setup};
 use stacks::Client;
 
 pub(crate) use self::cluster::FIRST_ADDRESS;
@@ -57,7 +58,12 @@ pub(crate) fn only_images(
 ) -> Result<Images, ScenarioErrors> {
     let mut reader = Reader::new(source);
     reader.parameters = parameters::resolve(&mut reader, &file.params, &[]);
-    let settings = settings::resolve(&mut reader, file.cluster.value.settings.as_ref(), &[]);
+    let settings = settings::resolve(
+        &mut reader,
+        settings::ResolvedSettings::default(),
+        file.cluster.value.settings.as_ref(),
+        &[],
+    );
     let cluster =
         reader.within("cluster", |reader| cluster::resolve(reader, &file.cluster, &settings.settings));
     let names = PlaceNames::of(setup).accepting(cluster.names);
@@ -70,11 +76,8 @@ pub(crate) fn only_images(
 }
 
 /// Reads a fault of a running cluster: what a timeline has between the braces after `fault:`.
-pub(crate) fn fault(
-    text: &str,
-    setup: &Setup,
-    leader: Option<HostId>,
-) -> Result<ResolvedFaults, ScenarioErrors> {
+pub(crate) fn fault(text: &str, simulation: &Simulation) -> Result<ResolvedFaults, ScenarioErrors> {
+    let setup = simulation.view().setup();
     let text = format!("{{ {text} }}");
     let source = SourceText::typed("fault", &text);
     let file = parse::table(&text, &source)?;
@@ -83,11 +86,20 @@ pub(crate) fn fault(
     reader.data_path_ports = commands_of(&setup.timeline).filter_map(infrastructure::moved_port).collect();
     let mut faults = faults::resolve(&mut reader, &file, &PlaceNames::of(setup), None);
     if let Some(faults) = faults.as_mut().filter(|resolved| leader::is_target(&resolved.faults)) {
-        match leader {
-            Some(leader) => faults.faults = leader::aimed_at(&faults.faults, leader),
+        let task = faults.task.as_ref().map(|(name, _)| name.as_str());
+        match leader::host_in(simulation, task) {
+            Some(host) => faults.faults = leader::aimed_at(&faults.faults, host),
             None => {
-                let problem = Problem::Contradiction("no manager is the leader now");
-                reader.fail(reader.place(file.at, reader::HERE), problem, "name a host");
+                let problem = if task.is_some() {
+                    "this task has no container now"
+                } else {
+                    "no manager is the leader now"
+                };
+                reader.fail(
+                    reader.place(file.at, reader::HERE),
+                    Problem::Contradiction(problem),
+                    "name a host",
+                );
             }
         }
     }

@@ -23,7 +23,7 @@ pub mod without;
 
 use std::sync::Arc;
 
-use reports::analysis::untested::Untested;
+use reports::analysis::untested::{Untested, UntestedKind};
 use reports::analysis::verdict_notes::VerdictNotes;
 use reports::formats::controllers::{CONTROLLER_LINES_MAX, controllers_text};
 use reports::locale::Locale;
@@ -231,7 +231,18 @@ impl Harness {
                     .to_string();
         }
         let unreached = reached.into_iter().find(|(_, has_held)| !has_held);
-        failure.or(unreached.map(|(name, _)| RunFailure::NeverReached(name))).map_or(Ok(cluster), Err)
+
+        // A controller that always fails, or that its interrupt has missed, has not been put to the test.
+        let is_of_controller = |entry: &&Untested| {
+            matches!(entry.kind, UntestedKind::Controller | UntestedKind::Fault)
+                && cluster.controller_logs().iter().any(|log| log.name == entry.subject)
+        };
+        let missed: Vec<Untested> = cluster.untested.iter().filter(is_of_controller).cloned().collect();
+        let missed = (!missed.is_empty()).then_some(RunFailure::NotTested(missed));
+        failure
+            .or(unreached.map(|(name, _)| RunFailure::NeverReached(name)))
+            .or(missed)
+            .map_or(Ok(cluster), Err)
     }
 
     /// Runs a scenario as one of many. Unlike in [`Harness::run`], a `sometimes` claim that never held is no failure.

@@ -3,6 +3,7 @@
 use sim_core::kernel::SortedMap;
 use sim_core::model::command::{ServiceCommand, StackCommand};
 use sim_core::model::setup::{Stimulus, TimelineEntry};
+use sim_core::model::standalone::LocalCommand;
 use sim_core::model::{DockerCommand, ServiceSpec, Setup};
 
 /// Every spec that a service of a scenario has at the start or gets from a command.
@@ -24,6 +25,20 @@ pub fn services_of(setup: &Setup) -> Vec<ServiceSpec> {
         }
     }
     specs
+}
+
+/// The specs of [`services_of`], and one for each standalone container.
+pub(crate) fn programs_of(setup: &Setup) -> Vec<ServiceSpec> {
+    let mut specs = services_of(setup);
+    specs.extend(commands_of(&setup.timeline).filter_map(standalone_spec));
+    specs
+}
+
+/// The container of `docker run` or `docker create`, as a service without a name.
+pub(crate) fn standalone_spec(command: &DockerCommand) -> Option<ServiceSpec> {
+    let DockerCommand::Local(local) = command else { return None };
+    let (LocalCommand::Run { spec, .. } | LocalCommand::Create(spec)) = &**local else { return None };
+    Some(ServiceSpec { task: spec.task.clone(), ..ServiceSpec::replicated("", "", 1) })
 }
 
 /// The services that a command creates or changes. `before` finds a service by its name.

@@ -100,6 +100,7 @@ impl<'a> TieCheck<'a> {
         let mut scenario = self.scenario.clone();
         scenario.setup.settings.ties = Ties::Seeded;
         scenario.setup.tie_seed = tie_seed;
+        crate::load::aim_again(&mut scenario.setup, scenario.seed);
         let run = Purpose::Ties.run(&scenario, self.first.needs(), self.work, &mut NoRunObserver)?;
         Some(Draw { tie_seed, differences: self.first.differences(&scenario, &run) })
     }

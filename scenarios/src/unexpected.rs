@@ -2,13 +2,18 @@
 //!
 //! An expectation names harm if it is about the same subject and the same property, and judges a time at which the harm was there.
 //! It must also have failed, or describe the state at the end: a condition that a sound run meets too excuses nothing.
+mod naming;
+
+pub use naming::with_harm_named;
 use reports::analysis::end_state::lasting_harms;
 use reports::analysis::lasting::{HarmKind, LastingHarm};
 use reports::analysis::sites::SiteList;
 use reports::analysis::sites::availability::SiteMeter;
 use sim_core::metrics::ObjectIndex;
+use sim_core::model::setup::fault_plan::FaultPlan;
 use sim_core::model::{ObjectId, ServiceMode, Setup, TaskState, UpdateState};
 
+use crate::fault_plan::draw_failures;
 use crate::runner::{RunOutcome, Verdict, objectives};
 use crate::{
     Bounds, ClusterCondition, DataCondition, Expectation, ExpectationSubject, RequestCount, Scenario,
@@ -22,31 +27,19 @@ impl RunOutcome {
     pub fn unexpected_harm(&self, scenario: &Scenario) -> Vec<LastingHarm> {
         let mut harms = lasting_harms(&self.recording, self.simulation.view());
         harms.retain(|harm| !self.is_named(harm, scenario));
+        // Random failures go on up to the end, so the last ones may have had no time to be repaired.
+        if has_open_failure(&scenario.setup, self.simulation.view().seed()) {
+            harms.retain(|harm| matches!(harm.kind, HarmKind::LostData | HarmKind::TwoWriters));
+        }
         harms.extend(self.missed_objectives(scenario));
         harms
     }
 
     fn is_named(&self, harm: &LastingHarm, scenario: &Scenario) -> bool {
         let end = EndState::of(harm, &self.recording.census);
-        for (expectation, judgement) in scenario.expectations.iter().zip(&self.judgements) {
-            if judgement.verdict == Verdict::NotReached
-                || expectation.when.last().is_some_and(|last| last < harm.since())
-            {
-                continue;
-            }
-            // `never` describes harm by ruling out the sound state.
-            let wanted = if matches!(expectation.when, When::Never(..)) {
-                Describes::SoundState
-            } else {
-                Describes::Harm
-            };
-            let conditions = end.conditions(expectation, &scenario.setup);
-            if conditions.contains(&wanted) || !conditions.is_empty() && judgement.verdict == Verdict::Failed
-            {
-                return true;
-            }
-        }
-        false
+        let mut judged = scenario.expectations.iter().zip(&self.judgements);
+        judged
+            .any(|(expectation, judgement)| end.is_named_by(expectation, judgement.verdict, &scenario.setup))
     }
 
     /// The sites without an expectation of their own that miss an objective which their service or their requests have met.
@@ -90,6 +83,14 @@ impl RunOutcome {
     }
 }
 
+/// True if a run ends during an outage that a failure process has drawn, and that would be repaired later.
+fn has_open_failure(setup: &Setup, seed: u64) -> bool {
+    let Some(plan) = FaultPlan::of(setup) else { return false };
+    draw_failures(plan, seed).iter().any(|(_, outage)| {
+        outage.at <= setup.until && outage.lasts.is_some_and(|lasts| outage.at + lasts > setup.until)
+    })
+}
+
 /// What a condition about the harmed property describes.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Describes {
@@ -100,6 +101,11 @@ enum Describes {
 }
 
 impl Describes {
+    /// A list of states names a harm that is among them, whatever the others are.
+    fn of_list(has_harm: bool, has_sound_state: bool) -> Self {
+        Describes::of(has_harm, has_sound_state && !has_harm)
+    }
+
     fn of(is_harm: bool, is_sound: bool) -> Self {
         match (is_harm, is_sound) {
             (true, false) => Describes::Harm,
@@ -136,6 +142,19 @@ impl<'a> EndState<'a> {
             alive: objects.alive_of_service(id),
             update: service.update,
         }
+    }
+
+    fn is_named_by(&self, expectation: &Expectation, verdict: Verdict, setup: &Setup) -> bool {
+        let ends_earlier = expectation.when.last().is_some_and(|last| last < self.harm.since());
+        if verdict == Verdict::NotReached || ends_earlier {
+            return false;
+        }
+
+        // `never` describes harm by ruling out the sound state.
+        let wanted =
+            if matches!(expectation.when, When::Never(..)) { Describes::SoundState } else { Describes::Harm };
+        let conditions = self.conditions(expectation, setup);
+        conditions.contains(&wanted) || !conditions.is_empty() && verdict == Verdict::Failed
     }
 
     /// What the conditions of an expectation describe, as far as they are about the subject and the property of the harm.
@@ -193,11 +212,11 @@ impl<'a> EndState<'a> {
             (ServiceCondition::Alive(bounds), HarmKind::TwoWriters) => {
                 Some(Describes::of(bounds.min > self.desired, false))
             }
-            (ServiceCondition::Data(state), HarmKind::LostData) => {
-                Some(Describes::of(*state != DataCondition::Kept, *state == DataCondition::Kept))
+            (ServiceCondition::Data(states), HarmKind::LostData) => {
+                Some(Describes::of_list(states.iter().any(|state| *state != DataCondition::Kept), true))
             }
-            (ServiceCondition::Data(state), HarmKind::TwoWriters) => {
-                Some(Describes::of(*state == DataCondition::Damaged, false))
+            (ServiceCondition::Data(states), HarmKind::TwoWriters) => {
+                Some(Describes::of_list(states.contains(&DataCondition::Damaged), false))
             }
             (ServiceCondition::Objective(objective), HarmKind::ShortOfSpec) => {
                 Some(Describes::of(objective.requires_harm(), false))
@@ -218,9 +237,11 @@ impl<'a> EndState<'a> {
             (ServiceCondition::Update(state), HarmKind::StuckUpdate) => {
                 // Every update is under way at some moment.
                 let is_passing = matches!(when, When::Sometimes(..) | When::Between(..))
-                    && matches!(state, Some(UpdateState::Updating | UpdateState::RollbackStarted));
-                let is_over = matches!(state, Some(UpdateState::Completed | UpdateState::RollbackCompleted));
-                Some(Describes::of(*state == self.update && !is_passing, is_over))
+                    && matches!(self.update, Some(UpdateState::Updating | UpdateState::RollbackStarted));
+                let is_over = state.iter().any(|state| {
+                    matches!(state, Some(UpdateState::Completed | UpdateState::RollbackCompleted))
+                });
+                Some(Describes::of_list(state.contains(&self.update) && !is_passing, is_over))
             }
             _ => None,
         }
@@ -240,8 +261,8 @@ impl<'a> EndState<'a> {
 fn of_task(condition: &TaskCondition) -> Option<Describes> {
     match condition {
         TaskCondition::State(state) | TaskCondition::Desired(state) => {
-            let is_sound = matches!(state, TaskState::Running | TaskState::Complete);
-            Some(Describes::of(!is_sound, is_sound))
+            let is_sound = |state: &TaskState| matches!(state, TaskState::Running | TaskState::Complete);
+            Some(Describes::of_list(!state.iter().all(is_sound), true))
         }
         TaskCondition::Error(_) => Some(Describes::Harm),
         TaskCondition::Node(_) => None,

@@ -20,6 +20,7 @@ const CASES: &[(&str, &str)] = &[
     ("lose_disk: w1", "w1"),
     ("kill: m1", "leader"),
     ("stop: m1", "leader"),
+    ("reboot: w1", "w1"),
     ("stop: w1 } }, { at: 24s, fault: { restart: w1, ip: 10.9.9.9", "w1"),
     ("freeze: w1, for: 40s", "w1"),
     ("slow_disk: m1, by: 40s", "leader"),
@@ -62,10 +63,11 @@ fn number(fault: &Fault) -> usize {
         Fault::ByHand { .. } => 20,
         Fault::Push { .. } => 21,
         Fault::Registry { .. } => 22,
+        Fault::Shutdown { .. } => 23,
     }
 }
 
-const VARIANTS: usize = 23;
+const VARIANTS: usize = 24;
 
 fn scenario(text: &str) -> Scenario {
     Scenario::parse(text, "faults.yaml", &ScenarioOptions::default())
@@ -84,7 +86,7 @@ fn why(run: &Run<'_>, subject: &str) -> String {
 
 fn swarm_with(fault: &str) -> Scenario {
     scenario(&format!(
-        "name: faults\ncluster: {{ managers: [m1, m2, m3], workers: [w1] }}\nuntil: 120s\ntimeline: [
+        "name: faults\ncluster: {{ managers: [m1, m2, m3], workers: [w1], settings: {{ ties: by-id }} }}\nuntil: 120s\ntimeline: [
           {{ at: 0s, docker: 'network create -d overlay --opt encrypted safe' }},
           {{ at: 1s, docker: 'service create -d --name web --network safe --constraint node.role==worker nginx' }},
           {{ at: 1s, docker: 'service create -d --name client --network safe --constraint node.hostname==m2 nginx' }},

@@ -201,7 +201,7 @@ fn mistakes_are_reported_once_with_their_fix() {
         "failures: [{ fault: { crash: all }, between: 30d, repair: 1h }]".to_owned(),
         "timeline: [{ at: 0s, every: 1d, docker: service upgrade web }]\nuntil: 1w".to_owned(),
         "timeline: [{ at: 0s, every: 1s, note: tick }]\nuntil: 1w".to_owned(),
-        "timeline: [{ at: 0s, script: docker info }, { at: 9s, fault: { crash: leader } }]".to_owned(),
+        "timeline: [{ at: 0s, script: docker info }]\nfailures: [{ fault: { crash: all }, between: 30d, repair: 1h }]\nuntil: 1w".to_owned(),
     ];
     let report = |rest: String| {
         let errors = Scenario::parse(&text("{ managers: 3 }", &rest), "", &ScenarioOptions::default())
@@ -223,6 +223,6 @@ fn mistakes_are_reported_once_with_their_fix() {
         /failures/0: missing key `until`; this repeats until the end of the run: write the end at the top level, such as `until: 365d`
         /timeline/0/docker: docker has no command `service upgrade`; commands: create, update, scale, rollback, rm, ls, ps, logs, inspect
         /timeline/0/every: the maximum number of entries that `failures` and `every` add to a timeline is 100000; use longer intervals or an earlier `until`; for more failures, run more seeds with `swarm-sim sweep`
-        /timeline/0/script: a script cannot be combined with `failures`, `leader` or fast-forward; write its commands as `docker` entries
+        /timeline/0/script: a script cannot be combined with `failures` or fast-forward; write its commands as `docker` entries
     "#]].assert_eq(&mistakes.map(report).concat());
 }

@@ -174,7 +174,7 @@ until: 200s
 fn tasks_that_get_a_host_port_while_they_wait_can_share_a_node() {
     let text = "
 name: ports
-cluster: { managers: 3 }
+cluster: { managers: 3, settings: { ties: by-id } }
 timeline:
   - { at: 1s, docker: 'service create -d --name web --replicas 7 --update-parallelism 0 --update-order start-first app:1' }
   - { at: 10s, docker: 'service update -d --force web' }
@@ -188,7 +188,7 @@ until: 30s
 fn a_second_task_of_a_slot_can_exceed_the_restart_limit() {
     let text = "
 name: restarts
-cluster: { managers: 3 }
+cluster: { managers: 3, settings: { ties: by-id } }
 timeline:
   - { at: 1s, docker: 'service create -d --name web --replicas 2 --update-delay 30s --update-order start-first --restart-max-attempts 1 --restart-window 10s app' }
   - { at: 10s, docker: 'service update -d --force web' }

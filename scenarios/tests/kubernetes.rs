@@ -9,6 +9,7 @@ use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::{Scenario, ScenarioOptions, library};
 use sim_core::Keep;
 use sim_core::metrics::keys;
+use sim_core::model::setup::Ties;
 use sim_core::model::{ContainerEvent, Fact};
 use storms::StormPlan;
 
@@ -22,9 +23,11 @@ fn parse(text: &str) -> Scenario {
 /// A scenario from its keys and the entries of its timeline.
 fn compare(keys: &str, timeline: &[&str]) -> Comparison {
     let entries: String = timeline.iter().map(|entry| format!("  - {{ {entry} }}\n")).collect();
-    kubernetes::compare(&parse(&format!("name: test\n{keys}\ntimeline:\n{entries}")), End::WhenSettled)
-        .with_trials()
-        .with_details(true)
+    // The timelines name the hosts of tasks.
+    let text = format!("name: test\n{keys}\ntimeline:\n{entries}");
+    let text =
+        scenarios::edit::with_ties(&text, Ties::ById).filter(|_| !keys.contains("ties:")).unwrap_or(text);
+    kubernetes::compare(&parse(&text), End::WhenSettled).with_trials().with_details(true)
 }
 
 /// The story of Kubernetes alone, the further runs, and the notes.
@@ -130,7 +133,7 @@ fn a_rollback_by_swarm_is_not_passed_on_but_one_by_the_user_is() {
             Assumed for Kubernetes: among equal nodes, a pod goes where Swarm has a replica; pods avoid the managers,
               which are tainted; a Deployment with a Service (web); the rollback of a template is `rollout undo` (web);
               defaults for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
-            Not translated: the failure action of updates (web).
+            Not translated: the failure action of updates (web); how Swarm chooses among equal nodes.
         "#]],
     );
 }
@@ -187,7 +190,7 @@ fn placement_is_translated_and_what_has_no_counterpart_is_named() {
               `maxSurge: 0` with `maxUnavailable: 1` (solo); a limit comes with a request of 0, or pods would lack room
               (big); defaults for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
             Not translated: volumes, mounts and their data (db); restart conditions and attempts (big); jobs that run on
-              every node (sweep).
+              every node (sweep); how Swarm chooses among equal nodes.
         "#]],
     );
     assert_eq!(under_kubernetes(&comparison, Measure::Completions, "sweep"), Value::NotSimulated);
@@ -219,7 +222,7 @@ fn a_shorter_toleration_is_never_tried_beside_a_volume() {
             Assumed for Kubernetes: among equal nodes, a pod goes where Swarm has a replica; managers run pods too, as in
               any small cluster; a Deployment with a Service (db and web); a single replica with data has the strategy
               `Recreate` (db); defaults for the rest. Its kubelet and kube-proxy follow the source code, not recordings.
-            Not translated: volumes, mounts and their data (db).
+            Not translated: volumes, mounts and their data (db); how Swarm chooses among equal nodes.
         "#]],
     );
 }
@@ -249,6 +252,7 @@ fn a_cluster_that_is_formed_by_commands_gets_its_nodes_as_they_join() {
               any small cluster; hosts join when they have joined the swarm, and at once; a DaemonSet with a Service
               (agent); `swarm leave` is `kubeadm reset`, and neither drains the node; defaults for the rest. Its kubelet
               and kube-proxy follow the source code, not recordings.
+            Not translated: how Swarm chooses among equal nodes.
         "#]],
     );
 }
@@ -375,6 +379,7 @@ fn what_has_not_ended_is_said_at_the_end() {
               which are tainted; a Deployment with a Service (web); running pods stay when a label changes, as a node
               affinity has it (web); `budget: { max_unavailable: 0 }` for all workloads; defaults for the rest. Its
               kubelet and kube-proxy follow the source code, not recordings.
+            Not translated: how Swarm chooses among equal nodes.
         "#]],
     );
 }

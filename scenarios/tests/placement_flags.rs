@@ -55,9 +55,9 @@ fn outcomes(settings: &str) -> BTreeSet<Vec<usize>> {
 }
 
 #[test]
-fn ties_go_to_the_lowest_id_with_every_seed_unless_they_are_drawn() {
+fn ties_are_drawn_unless_they_go_to_the_lowest_id() {
     assert_eq!(outcomes("ties: by-id"), BTreeSet::from([vec![2, 2, 2, 1]]));
-    assert_eq!(outcomes(""), outcomes("ties: by-id"), "it is the default");
+    assert_eq!(outcomes(""), outcomes("ties: seeded"), "it is the default");
     let drawn = outcomes("ties: seeded");
     assert!(drawn.len() > 3, "{drawn:?}");
     for mut loads in drawn {
@@ -70,9 +70,9 @@ fn ties_go_to_the_lowest_id_with_every_seed_unless_they_are_drawn() {
 fn each_strategy_puts_the_same_tasks_elsewhere() {
     assert_eq!(outcomes("scheduler: swarmkit"), outcomes(""), "it is the default");
     // Spread looks at reserved memory: w3 has two GiB, so w4 gets a second task before it.
-    assert_eq!(outcomes("scheduler: classic-spread"), BTreeSet::from([vec![2, 2, 1, 2]]));
+    assert_eq!(outcomes("scheduler: classic-spread, ties: by-id"), BTreeSet::from([vec![2, 2, 1, 2]]));
     // Binpack fills the four GiB of w1 with a and b, then those of w2.
-    assert_eq!(outcomes("scheduler: classic-binpack"), BTreeSet::from([vec![3, 4, 0, 0]]));
+    assert_eq!(outcomes("scheduler: classic-binpack, ties: by-id"), BTreeSet::from([vec![3, 4, 0, 0]]));
     let drawn = outcomes("scheduler: classic-random");
     assert!(drawn.len() > 3, "{drawn:?}");
     assert!(drawn.iter().all(|loads| loads.iter().sum::<usize>() == 7));

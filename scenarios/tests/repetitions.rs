@@ -130,7 +130,7 @@ fn a_program_that_hangs_for_good() {
 
 #[test]
 fn the_page_says_of_which_service_it_lacks_tasks() {
-    let healthy = "{ at: 0s, docker: 'service create -d --name db postgres' }";
+    let healthy = "{ at: 0s, docker: 'service create -d --name db shop/db' }";
     let scenario = scenario(EXITS, &[CREATE, healthy, USERS]);
     let options = RunOptions { keep: Keep::Facts, ..RunOptions::default() };
     let mut observer = Observer { omits_from: Some(500), page: PageView::default() };

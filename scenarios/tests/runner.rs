@@ -174,7 +174,7 @@ fn a_task_that_goes_to_a_drained_node_is_replaced_after_a_long_batch() {
     let hashes = |until: &str| {
         let text = format!(
             "name: backlog
-cluster: {{ managers: 3, workers: 5 }}
+cluster: {{ managers: 3, workers: 5, settings: {{ ties: by-id }} }}
 timeline:
   - {{ at: 0s, fault: {{ slow: [manager-1, all], by: 100ms }} }}
   - {{ at: 1s, docker: service create -d --name web --replicas 2000 app:1 }}

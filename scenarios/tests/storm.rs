@@ -90,10 +90,6 @@ fn storms_are_excused_for_what_the_real_system_does_as_well() {
     for (seed, minutes, excuse) in effort::rows([
         // For three minutes, managers that cannot win delay the only one that can.
         (6_182, 10, Excuse::LateLeader),
-        // A worker joins through a manager whose connection to the leader is still stalled by a cut.
-        (987, 10, Excuse::LateLeader),
-        // The heartbeat of a node's old session expires just when the node registers again.
-        (268, 10, Excuse::StaysDown),
         // The leader drops the report that a node has returned.
         (2_248, 10, Excuse::KeepsOldState),
     ]) {

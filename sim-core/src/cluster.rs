@@ -49,7 +49,7 @@ use crate::model::{
     CommandId, DockerCommand, FactId, Fault, FaultLog, Heading, HostId, NodeId, RecordChange, Setup,
 };
 use crate::net::{Direction, Net, Stalls};
-use crate::node::{DockerClients, refused_handshake};
+use crate::node::{DockerClients, FinalStore, refused_handshake};
 use crate::protocol::{
     AgentTimer, CallId, Component, DispatcherRequest, Effects, Envelope, Event, ManagerTimer, NodeTimer,
     Request, Response, RpcMessage, Timer,
@@ -77,6 +77,10 @@ pub(crate) struct SimulatedCluster {
     pub(crate) faults: Shared<FaultLog>,
     /// What slows down the disk of each host, with the fact that caused it. The last entry applies.
     pub(crate) slow_disks: SortedMap<HostId, Vec<(FactId, SimDuration)>>,
+    /// The hosts that lose power as soon as their engines have ended.
+    pub(crate) shutting_down: SortedSet<HostId>,
+    /// The most advanced store of a manager that has ended.
+    last_store: Option<Arc<FinalStore>>,
     /// Pairs of a host that has lost power and a peer that still considers their old connection open.
     half_open_connections: SortedSet<(HostId, HostId)>,
     /// Calls whose connection is opened by this event, after a link has been repaired.
@@ -302,14 +306,26 @@ impl SimulatedCluster {
     /// Updates the list of running managers after an event on a host.
     pub(crate) fn follow_manager(&mut self, id: HostId) {
         let host = self.host(id);
-        let runs = host.node.manager.is_some();
-        if host.listed_as_manager != runs {
+        let (runs, was_listed) = (host.node.manager.is_some(), host.listed_as_manager);
+        if host.node.final_store.is_some() {
+            self.keep_final_store(id);
+        }
+        if was_listed != runs {
             self.host_mut(id).listed_as_manager = runs;
             if runs {
                 self.running_managers.insert(id);
             } else {
                 self.running_managers.remove(&id);
             }
+        }
+    }
+
+    /// Keeps the store of a manager that has ended, unless that of another one of its swarm has got further.
+    #[cold]
+    fn keep_final_store(&mut self, id: HostId) {
+        let Some(ended) = self.host_mut(id).node.final_store.take() else { return };
+        if self.last_store.as_ref().is_none_or(|last| last.log != ended.log || last.applied < ended.applied) {
+            self.last_store = Some(ended);
         }
     }
 

@@ -94,6 +94,7 @@ fn apply_fault(
         }
         Fault::LoseDisk { hosts } => each(cluster, hosts, fact, effects, lose_disk),
         Fault::Stop { hosts } => each(cluster, hosts, fact, effects, stop),
+        Fault::Shutdown { hosts, .. } => each(cluster, hosts, fact, effects, shut_down),
         Fault::Restart { hosts } => each(cluster, hosts, fact, effects, restart),
         Fault::Readdress { host, address } => {
             let running = cluster.host_mut(*host);
@@ -165,22 +166,25 @@ fn without_effect(reason: NoEffect, effects: &mut Effects) {
     effects.fact(Fact::WithoutEffect(reason));
 }
 
-/// The host loses power: no other host is notified, containers are lost, the disk is kept.
 fn crash(cluster: &mut SimulatedCluster, id: HostId, effects: &mut Effects) {
-    let host = cluster.host_mut(id);
-    if host.power == Power::Off {
+    if cluster.host_mut(id).power == Power::Off {
         return without_effect(NoEffect::HasNoPower(id), effects);
     }
-    if let Some(agent) = &mut host.node.agent {
-        agent.power_off(effects);
+    cluster.cut_power(id, effects);
+}
+
+/// Stops the engine in an orderly way, and cuts the power once it has ended.
+fn shut_down(cluster: &mut SimulatedCluster, id: HostId, effects: &mut Effects) {
+    let host = cluster.host_mut(id);
+    if host.power != Power::On {
+        return crash(cluster, id, effects);
     }
-    host.end_process(Power::Off, effects.cause());
-    cluster.lose_servers(id, effects);
-    cluster.lose_programs(id, effects);
-    cluster.lose_standalone(id, effects);
-    cluster.forget_connections(id);
-    cluster.with_clients(id, effects, |clients, site, effects| clients.cut_off(site, effects));
-    effects.outages.host_unreachable(id, effects.cause());
+    if host.node.engine_ends() {
+        host.node.withdraw_restart();
+    } else {
+        stop(cluster, id, effects);
+    }
+    cluster.shutting_down.insert(id);
 }
 
 /// The host loses power and its disk. After a restart, its engine is not in a swarm (spec control-plane 3.1).
@@ -201,6 +205,7 @@ fn kill(cluster: &mut SimulatedCluster, id: HostId, containers_survive: bool, ef
     cluster.note_open_ports(id);
     cluster.end_standalone_engine(id, Some(containers_survive), effects);
     cluster.end_engine(id, effects, |agent, effects| agent.kill(containers_survive, effects));
+    cluster.finish_shutdown(id, effects);
 }
 
 /// Stops the engine in an orderly way: it stops serving clients, and exits when its containers are gone. A
@@ -323,7 +328,7 @@ fn act_on_container(
 }
 
 /// The running container with this docker name, as its task and host.
-fn find_container(cluster: &SimulatedCluster, name: &str) -> Option<(TaskId, HostId)> {
+pub(crate) fn find_container(cluster: &SimulatedCluster, name: &str) -> Option<(TaskId, HostId)> {
     let view = View::new(cluster);
     let (service, replica) = name.rsplit_once('.')?;
     let Some(store) = view.store() else {
@@ -349,7 +354,10 @@ fn find_container(cluster: &SimulatedCluster, name: &str) -> Option<(TaskId, Hos
             }
         }
     }
-    // A task that was lost with its host stays Running in the store, beside its replacement.
+    // A task that was lost with its host, or is cut off, stays Running in the store beside its replacement.
+    containers.sort_by_key(|(task, _)| {
+        store.task(*task).is_some_and(|task| task.desired_state > TaskState::Running)
+    });
     let has_power =
         |(_, host): &&(TaskId, HostId)| cluster.hosts.get(*host).is_some_and(|host| host.power == Power::On);
     containers.iter().find(has_power).or(containers.first()).copied()

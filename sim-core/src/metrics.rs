@@ -47,7 +47,7 @@ pub use self::repetitions::Repetitions;
 use crate::cluster::view::View;
 use crate::kernel::{BitSet, Shared, SimDuration, SimTime, SortedSet};
 use crate::model::{
-    AppliedFault, Fact, FactId, FactRecord, FailureCause, HostId, IdMap, NodeId, ServiceId, TrafficId,
+    AppliedFault, Fact, FactId, FactRecord, FailureCause, HostId, IdMap, NodeId, ServiceId, Setup, TrafficId,
 };
 use crate::store::Store;
 use crate::traffic::Tally;
@@ -306,6 +306,10 @@ impl Metrics {
     #[must_use]
     pub fn objects(&self) -> &ObjectIndex {
         &self.objects
+    }
+
+    pub(crate) fn use_images(&mut self, setup: &Setup) {
+        self.objects.images = std::sync::Arc::new(setup.images.clone());
     }
 
     /// The fault that each fact leads back to.

@@ -18,6 +18,7 @@ pub mod file;
 pub mod generic;
 pub mod go_template;
 pub mod hindrance;
+pub mod host_paths;
 pub mod ids;
 pub mod image;
 pub mod initial_state;

@@ -24,6 +24,8 @@ pub(crate) use topology::{Link, Topology};
 
 /// Pause before a lost packet of a connection is sent again. Each further pause is twice as long.
 const RETRANSMISSION: SimDuration = SimDuration::from_millis(200);
+/// How long a manager waits until a peer has received a Raft message.
+const PATIENCE: SimDuration = SimDuration::from_secs(2);
 /// Longest pause between two attempts.
 const RETRANSMISSION_MAX: SimDuration = SimDuration::from_millis(6_400);
 
@@ -32,6 +34,8 @@ const RETRANSMISSION_MAX: SimDuration = SimDuration::from_millis(6_400);
 pub(crate) enum OnPacketLoss {
     /// It is sent again until it arrives.
     Repeated,
+    /// It is sent again until its sender gives up. At a cut link, it is lost.
+    RepeatedBriefly,
     /// It is lost.
     Once,
 }
@@ -127,8 +131,11 @@ impl Net {
             }
             delay = delay + pause;
             pause = pause.times(2).min(RETRANSMISSION_MAX);
+            if on_loss == OnPacketLoss::RepeatedBriefly && delay > link.latency + PATIENCE {
+                return Transmission::Lost;
+            }
         }
-        if on_loss == OnPacketLoss::Once {
+        if on_loss != OnPacketLoss::Repeated {
             return Transmission::Arrives(now + delay);
         }
         let last = self.last_arrival.get(&(from, to)).copied().unwrap_or(SimTime::ZERO);

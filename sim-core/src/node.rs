@@ -56,6 +56,7 @@ use crate::protocol::{
     RaftRequest, ReplyTo, Request, Response, RpcMessage, Status, StatusCode, StoreEntry, Timer,
 };
 use crate::raft::{Disk, RaftId};
+use crate::store::Store;
 use crate::worker::Agent;
 
 /// How long a starting engine waits for its node before it serves clients (spec control-plane 1.3).
@@ -63,6 +64,21 @@ const CONNECT_TIMEOUT: SimDuration = SimDuration::from_secs(20);
 
 /// A manager's answer to Raft messages before it has joined the Raft cluster.
 const NO_RAFT_MEMBER: &str = "raft: node is not yet part of a raft cluster";
+
+/// The store of a manager as it was when that ended.
+#[derive(Debug)]
+pub(crate) struct FinalStore {
+    pub(crate) log: LogId,
+    pub(crate) applied: u64,
+    pub(crate) store: Store,
+}
+
+impl FinalStore {
+    fn of(manager: &Manager) -> Arc<Self> {
+        let (log, applied) = (manager.log_id(), manager.raft().applied_index());
+        Arc::new(FinalStore { log, applied, store: manager.store().clone() })
+    }
+}
 
 /// The node of a host, whether it is in a swarm or not.
 #[derive(Clone, Debug)]
@@ -74,6 +90,8 @@ pub(crate) struct SwarmNode {
     pub(crate) manager: Option<Box<Manager>>,
     /// The data of a manager on disk, while its process is not running.
     pub(crate) manager_disk: Option<Box<ManagerDisk>>,
+    /// The store of a manager that has just ended, until the cluster takes it.
+    pub(crate) final_store: Option<Arc<FinalStore>>,
     /// True while the node is entering or leaving a swarm, so that any event may complete that.
     pub(crate) changes_swarm: bool,
     /// What last ended the engine process or its manager. It is the cause of refused connections.
@@ -90,9 +108,18 @@ impl SwarmNode {
             agent: None,
             manager: None,
             manager_disk: None,
+            final_store: None,
             changes_swarm: false,
             ended_by: None,
             life: Shared::new(Life::new(host, setup, streams)),
+        }
+    }
+
+    /// Takes over a set-up that describes further images.
+    pub(crate) fn use_setup(&mut self, setup: &Arc<Setup>) {
+        self.life.setup = Arc::clone(setup);
+        if let Some(agent) = &mut self.agent {
+            agent.executor.use_setup(setup);
         }
     }
 
@@ -173,6 +200,7 @@ impl SwarmNode {
         self.ended_by = Some(cause);
         self.generations.end_process();
         if let Some(manager) = self.manager.take() {
+            self.final_store = Some(FinalStore::of(&manager));
             self.life.resources.written_swarm = manager.store().cluster().cloned();
             self.manager_disk = Some(Box::new(manager.into_disk()));
         }

@@ -124,6 +124,12 @@ impl Recorder {
         self.metrics.objects()
     }
 
+    /// Takes over the images of a set-up after [`Simulation::describe_images`].
+    #[doc(hidden)]
+    pub fn use_images(&mut self, setup: &Setup) {
+        self.metrics.use_images(setup);
+    }
+
     /// Follows waiting clients even if no facts are kept. Call this before the run.
     pub fn follow_clients(&mut self, simulation: &Simulation) {
         self.clients.get_or_insert_with(|| Clients::new(simulation.view().setup()));

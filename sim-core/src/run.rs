@@ -347,6 +347,12 @@ impl Simulation {
         place as usize
     }
 
+    /// The host on which the container of a task runs, such as `web.1`.
+    #[must_use]
+    pub fn host_of_task(&self, name: &str) -> Option<HostId> {
+        inject::find_container(&self.cluster, name).map(|(_, host)| host)
+    }
+
     /// The time of the next entry of the timeline that has not been applied.
     #[must_use]
     pub fn next_stimulus_time(&self) -> Option<SimTime> {
@@ -372,6 +378,13 @@ impl Simulation {
         setup.urls.extend(url.map(|url| (name.to_owned(), url)));
         setup.client_networks.extend(network.map(|network| (name.to_owned(), network)));
         self.cluster.traffic.use_setup(&self.cluster.setup);
+    }
+
+    /// Describes further images, before the command that needs them. `describe` must change nothing but the tables about programs.
+    #[doc(hidden)]
+    pub fn describe_images(&mut self, describe: impl FnOnce(&mut Setup)) {
+        describe(Arc::make_mut(&mut self.cluster.setup));
+        self.cluster.share_setup();
     }
 
     /// How a [probe](crate::model::setup::ClientCommand::is_probe) has ended. None until then.

@@ -203,7 +203,7 @@ impl TrafficEngine {
         self.is_open = true;
     }
 
-    /// Takes over a set-up that describes further sources.
+    /// Takes over a set-up that describes further sources or images.
     pub(crate) fn use_setup(&mut self, setup: &Arc<Setup>) {
         self.setup = Arc::clone(setup);
     }
@@ -427,16 +427,16 @@ impl TrafficEngine {
         program: &Program,
         host_ports: &[PortConfig],
     ) {
-        let profile = self.setup.images.profile(&program.image, host);
+        let behaviour = Arc::new(self.setup.server_of(&program.spec.container, host).into_owned());
         let server = Server {
             service: program.service.as_str().into(),
             service_number: self.servers.service_number(&program.service),
             host,
-            behaviour: Arc::new(profile.server.clone()),
+            behaviour: Arc::clone(&behaviour),
             error_rate: self.setup.error_rate_of(&program.image).on_host(host),
             started: now,
             started_by: because,
-            listens_from: now + profile.server.listens_after,
+            listens_from: now + behaviour.listens_after,
             closed: None,
             end: None,
             end_time: None,

@@ -11,13 +11,12 @@ use scenarios::runner::{NoRunObserver, RunObserver};
 use sim_core::kernel::Stream;
 use storms::around::{
     Base, Bounds, Case, Changes, ControllerOutcome, CrashPoints, Ending, Exercise, Forks, Outcome,
-    Properties, Window, coverage, expectation_lines, overlooks_zones, search, simpler, untested,
+    Properties, Window, coverage, expectation_lines, is_vacuous, search, simpler, untested,
 };
 
 use super::check::{self, Check, Failed};
-use super::controllers;
 use super::greedy::Greedy;
-use super::{CheckFailure, ClusterCases, CommandKind, Coverage, FaultKind};
+use super::{CheckFailure, ClusterCases, CommandKind, Coverage, FaultKind, controllers};
 use crate::file::{ReadError, ScenarioFile};
 use crate::{Cluster, Harness, RunFailure, Scenario, ScenarioErrors};
 
@@ -121,7 +120,7 @@ impl CasesAround {
         CasesAround { base: OnceLock::new(), ..self }
     }
 
-    /// The kinds of faults. Default: all but `ZoneOutage` and `SlowLink`, which [`FaultKind::ALL`] has too. A slow link adds 2 s in
+    /// The kinds of faults. Default: all but `SlowLink`, which [`FaultKind::ALL`] has too. A slow link adds 2 s in
     /// each direction.
     #[must_use]
     pub fn faults(self, kinds: &[FaultKind]) -> Self {
@@ -275,12 +274,8 @@ impl CasesAround {
             }
             None => {
                 let untested = untested(base, &report, harness.has_policy());
-                let passed =
-                    check.finish(coverage(&report), report.tally.exercised, untested, self.is_strict);
-                passed.map(|mut coverage| {
-                    coverage.overlooks_zones = overlooks_zones(base);
-                    coverage
-                })
+                let fails_if_untested = self.is_strict || is_vacuous(base, &report, &untested);
+                check.finish(coverage(&report), report.tally.exercised, untested, fails_if_untested)
             }
         }
     }

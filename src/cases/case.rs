@@ -14,7 +14,6 @@ pub(super) const DELAYS: [&str; 4] = ["100ms", "500ms", "2s", "5s"];
 #[derive(Clone, PartialEq, Eq)]
 pub struct ClusterCase {
     pub(super) seed: u64,
-    pub(super) has_seeded_ties: bool,
     /// Managers first.
     pub(super) hosts: Vec<Host>,
     pub(super) services: Vec<Service>,

@@ -31,11 +31,9 @@ pub struct Coverage {
     pub reached: BTreeMap<String, u64>,
     /// What the cases have exercised.
     pub exercised: Exercised,
-    /// What no case has tested. It fails only a strict check.
+    /// What no case has tested. It fails a strict check, and one that has tested nothing.
     pub untested: Vec<Untested>,
     tried: String,
-    /// True if the cluster has zones, but the default kinds of faults lose none.
-    pub(super) overlooks_zones: bool,
 }
 
 impl fmt::Display for Coverage {
@@ -46,11 +44,7 @@ impl fmt::Display for Coverage {
         }
         self.reached.iter().try_for_each(|(name, runs)| write!(f, "; `{name}` held in {runs}"))?;
         write!(f, "\n{}", self.exercised)?;
-        self.untested.iter().try_for_each(|entry| write!(f, "\nNot tested: {entry}"))?;
-        if self.overlooks_zones {
-            write!(f, "\nNot tried: the outage of a whole zone (`FaultKind::ZoneOutage`).")?;
-        }
-        Ok(())
+        self.untested.iter().try_for_each(|entry| write!(f, "\nNot tested: {entry}"))
     }
 }
 
@@ -258,14 +252,14 @@ impl<'a> Check<'a> {
         tried: String,
         exercised: Exercised,
         untested: Vec<Untested>,
-        is_strict: bool,
+        fails_if_untested: bool,
     ) -> Result<Coverage, CheckFailure> {
         let unknown = self.absent.into_iter().find(|(name, _)| !self.present.contains(name));
         let unreached = self.reached.iter().find(|(_, runs)| **runs == 0);
         let mistake = unknown
             .map(|(_, error)| RunFailure::UnknownName(error))
             .or(unreached.map(|((_, name), _)| RunFailure::NeverReached(name.clone())))
-            .or((is_strict && !untested.is_empty()).then(|| RunFailure::NotTested(untested.clone())));
+            .or((fails_if_untested && !untested.is_empty()).then(|| RunFailure::NotTested(untested.clone())));
         mistake.map_or(
             Ok(Coverage {
                 runs: self.runs,
@@ -273,7 +267,6 @@ impl<'a> Check<'a> {
                 exercised,
                 untested,
                 tried,
-                overlooks_zones: false,
             }),
             |failure| Err(failure.into()),
         )

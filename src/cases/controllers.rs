@@ -50,7 +50,8 @@ pub(super) fn check(
         let reason = "the controllers get no time to recover from a fault: expect something two ticks later";
         return Err(RunFailure::NothingToCheck(reason.to_owned()).into());
     }
-    check.finish(coverage(&report), report.tally.exercised, controllers.untested, is_strict)
+    let fails_if_untested = is_strict || controllers.untested.iter().any(|entry| base.has_no_effect(entry));
+    check.finish(coverage(&report), report.tally.exercised, controllers.untested, fails_if_untested)
 }
 
 /// The outcome of a case, in which the claims and all other failures count as the property after the expectations.

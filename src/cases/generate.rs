@@ -28,7 +28,6 @@ pub(super) fn case(limits: &ClusterCases, seed: u64) -> ClusterCase {
     let services = (0..within(&limits.services, random)).map(|_| service(limits, random)).collect();
     let mut case = ClusterCase {
         seed: random.below(SEEDS),
-        has_seeded_ties: random.below(2) == 0,
         hosts,
         services,
         steps: Vec::new(),

@@ -57,7 +57,6 @@ pub(super) fn simplifications(case: &ClusterCase, limits: &ClusterCases) -> Vec<
     for index in (0..case.hosts.len()).rev() {
         add(&|case| remove_host(case, index));
     }
-    add(&|case| case.has_seeded_ties = false);
     add(&|case| case.seed = 0);
     let fewest_replicas = *limits.replicas.start();
     for (index, service) in case.services.iter().enumerate() {

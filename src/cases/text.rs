@@ -255,9 +255,6 @@ impl fmt::Display for ClusterCase {
         writeln!(f, "name: {GENERATED}\nseed: {}\ncluster:", self.seed)?;
         self.write_hosts("managers", true, f)?;
         self.write_hosts("workers", false, f)?;
-        if self.has_seeded_ties {
-            writeln!(f, "  settings: {{ ties: seeded }}")?;
-        }
         self.write_images(f)?;
         writeln!(f, "timeline:\n  - at: 0s\n    docker:")?;
         for (index, service) in self.services.iter().enumerate() {

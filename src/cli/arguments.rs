@@ -15,6 +15,7 @@ mod shell;
 mod stack;
 mod storm;
 mod ties;
+mod verdict;
 
 use std::ffi::OsString;
 use std::fmt::Display;
@@ -43,6 +44,7 @@ pub(crate) use self::shell::ShellArguments;
 pub(crate) use self::stack::StackArguments;
 pub(crate) use self::storm::{AroundArguments, StormArguments, StormKind};
 pub(crate) use self::ties::TiesArgument;
+pub(crate) use self::verdict::{InputKind, RunPurpose, VerdictArguments};
 
 /// A deterministic simulator of Docker Swarm clusters
 #[derive(Debug, Parser)]
@@ -159,9 +161,9 @@ pub(crate) enum EntryName {
 }
 
 /// The flags of `run` that are about the report of a single run, or about stack files.
-const NOT_WITH_WITHOUT: [&str; 14] = [
-    "mtbf", "strict", "fail_on", "stack", "images", "also", "json", "trace", "perfetto", "report", "explain",
-    "raft", "check", "force",
+const NOT_WITH_WITHOUT: [&str; 12] = [
+    "mtbf", "stack", "images", "also", "json", "trace", "perfetto", "report", "explain", "raft", "check",
+    "force",
 ];
 
 #[derive(Args, Debug)]
@@ -203,12 +205,8 @@ pub(crate) struct RunArguments {
     /// Check all invariants of the simulator after every event
     #[arg(long)]
     pub(crate) check: bool,
-    /// Fail if an input had no effect, or an expectation passed without evidence
-    #[arg(long)]
-    pub(crate) strict: bool,
-    /// Also fail for this, although all expectations hold
-    #[arg(long, value_name = "WHAT", value_enum)]
-    pub(crate) fail_on: Option<RunFailOn>,
+    #[command(flatten)]
+    pub(crate) verdict: VerdictArguments,
     /// Language of the events, the expectations and the HTML page; docker's output is not translated
     #[arg(long, value_parser = crate::language::parser(), default_value = "en")]
     pub(crate) lang: reports::locale::Locale,
@@ -223,13 +221,6 @@ pub(crate) struct RunArguments {
     pub(crate) force: bool,
     #[command(flatten)]
     values: ValuesArgument,
-}
-
-/// What fails a run besides its expectations.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(crate) enum RunFailOn {
-    /// Harm that goes on at the end of a run, and that no expectation names
-    Harm,
 }
 
 #[derive(Args, Debug)]
@@ -294,12 +285,8 @@ pub(crate) struct TestArguments {
     /// Check all invariants of the simulator after every event
     #[arg(long)]
     pub(crate) check: bool,
-    /// Fail if an input had no effect, or an expectation passed without evidence
-    #[arg(long)]
-    pub(crate) strict: bool,
-    /// Also fail for this, although all expectations hold
-    #[arg(long, value_name = "WHAT", value_enum)]
-    pub(crate) fail_on: Option<RunFailOn>,
+    #[command(flatten)]
+    pub(crate) verdict: VerdictArguments,
     #[command(flatten)]
     values: ValuesArgument,
 }

@@ -99,7 +99,7 @@ fn a_path_that_looks_shared_loses_no_data_in_any_command() {
     for command in effort::rows([
         "plan -c FILE",
         "audit FILE",
-        "storm FILE --faults crash --runs 8",
+        "storm FILE --faults crash --runs 40",
         "survive FILE --seeds 0..1 --orders 1",
         "size FILE --workers 1",
     ]) {
@@ -369,10 +369,10 @@ fn an_audit_names_the_faults_that_only_a_storm_tries() {
         1 WARNING If docker is restarted on the nodes with tasks, web is down until an operator intervenes
         Not tried: a network partition, in which two tasks of db may write to shared data (storm --faults cut)
         $ storm s.yml --faults stop --runs 16 (exit 1)
-        home_db, which has one replica, is down for 66 s
-        home_web, which has one replica, is down for 19 s
+        home_web, which has one replica, is down for 20 s
+        home_db, which has one replica, is down for 22 s
         $ storm s.yml --faults cut --runs 16 (exit 1)
-        home_db, which has one replica, loses its data and is down for 5 s
+        home_db, which has one replica, loses its data and is down for 12 s
     "#]]
     .assert_eq(&sentences(&home("untried", &[("s.yml", stack)]), &lines, &words));
 }

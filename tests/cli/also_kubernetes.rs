@@ -76,25 +76,25 @@ fn a_stack_is_updated_and_loses_a_node_in_both() {
     expect![[r#"
         Both systems then update every service, and lose a node. Expectations cover only the deployment.
 
-        Swarm heals blog_app in 22.6 s; Kubernetes heals it in 350.7 s.
+        Swarm heals blog_app in 24.2 s; Kubernetes heals it in 355.7 s.
         No figures for blog_proxy: the model of Kubernetes lacks proxies and their routes.
 
                                         Swarm   Kubernetes
-          time to heal      blog_app   22.6 s      350.7 s
+          time to heal      blog_app   24.2 s      355.7 s
           replica missing   blog_db     7.6 s        5.6 s
 
                  Swarm                                          Kubernetes 1.34
            76 s  docker service update --detach --force blog_app (and 2 more)
-           94 s  blog_app has only new replicas
            96 s                                                 blog_app has only new replicas
-          106 s  fault: crash of manager-2; under Kubernetes worker-5, whose services are the most alike
-          117 s  manager-2 is Down: three heartbeats missed
-          129 s  blog_app: 2 of 2 serve, on manager-1 and
-                   worker-2
-          152 s                                                 worker-5 is NotReady: no lease for 50 s
-                                                                worker-5 is tainted: pods tolerate 300 s
-          457 s                                                 blog_app: 2 of 2 serve, on worker-2 and
-                                                                  worker-4
+           97 s  blog_app has only new replicas
+          106 s  fault: crash of worker-2
+          119 s  worker-2 is Down: three heartbeats missed
+          130 s  blog_app: 2 of 2 serve, on manager-2 and
+                   manager-3
+          157 s                                                 worker-2 is NotReady: no lease for 50 s
+                                                                worker-2 is tainted: pods tolerate 300 s
+          462 s                                                 blog_app: 2 of 2 serve, on worker-4 and
+                                                                  worker-5
 
         A shorter toleration was not tried. If the node is only cut off, it can give blog_db a second
           writer.
@@ -196,6 +196,6 @@ fn mistakes_are_explained() {
 #[test]
 fn the_verdict_does_not_blame_one_service_for_the_requests_to_another() {
     let ran = run(&folder("also-two-services"), &[&["run", "rolling-update-defaults"], &ALSO[..]].concat());
-    let verdict = "Swarm updates web in 11.7 s and loses 132 requests from of-one to one in the whole run;";
+    let verdict = "Swarm updates web in 11.7 s and loses 133 requests from of-one to one in the whole run;";
     assert!(ran.stdout.contains(verdict), "{ran:?}");
 }

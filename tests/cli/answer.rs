@@ -257,7 +257,7 @@ fn a_share_of_requests_counts_a_source_that_failed_only_at_its_start() {
     let ran =
         run(&folder("answer-two-sources"), &["run", "published-port-conflicts", "--brief", "--no-advice"]);
     let first = ran.stdout.lines().next();
-    assert_eq!(first, Some("published-port-conflicts: 48 % of requests to a failed for 29.7 s."));
+    assert_eq!(first, Some("published-port-conflicts: 49 % of requests to a failed for 29.7 s."));
 }
 
 #[test]

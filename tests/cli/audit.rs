@@ -113,7 +113,7 @@ fn with_ended_tasks(dump: &str, (name, spec): (&str, &Value), tasks: &[(&str, &s
 
 fn database() -> Value {
     let mount = json!({ "Type": "volume", "Source": "data", "Target": "/var/lib/postgresql/data" });
-    json!({ "TaskTemplate": { "ContainerSpec": { "Image": "postgres:16", "Mounts": [mount] } } })
+    json!({ "TaskTemplate": { "ContainerSpec": { "Image": "postgres:16", "Env": ["POSTGRES_PASSWORD=x"], "Mounts": [mount] } } })
 }
 
 fn web() -> Value {

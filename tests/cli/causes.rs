@@ -286,7 +286,7 @@ fn a_stated_cause_holds_in_a_run_of_the_file_without_it() {
 #[test]
 fn a_crash_during_an_update_has_a_time_to_heal() {
     let folder = folder("heal-in-update");
-    let text = "name: heal\ncluster: { managers: 3, workers: 3 }\ntimeline:\n  \
+    let text = "name: heal\ncluster: { managers: 3, workers: 3, settings: { ties: by-id } }\ntimeline:\n  \
                 - { at: 0s, docker: \"service create --name web --replicas 6 nginx:1\" }\n  \
                 - { at: 29s, fault: { crash: worker-2 } }\n  \
                 - { at: 30s, docker: \"service update --image nginx:2 --update-parallelism 6 web\" }\nuntil: 90s\n";

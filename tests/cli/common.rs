@@ -85,7 +85,10 @@ pub fn run(folder: &Path, arguments: &[&str]) -> ProgramOutput {
 /// Runs a scenario file and returns one section of the report, without its heading.
 pub fn section(heading: &str, file: &Path, run: fn(&Path, &[&str]) -> ProgramOutput) -> String {
     let name = file.file_stem().and_then(|name| name.to_str()).expect("names are text");
-    let ran = run(&folder(&format!("{heading}-{name}")), &["run", file.to_str().expect("the path is text")]);
+    let ran = run(
+        &folder(&format!("{heading}-{name}")),
+        &["run", file.to_str().expect("the path is text"), "--no-strict", "--fail-on", "expectations"],
+    );
     assert!(ran.code == 0 && ran.stderr.is_empty(), "{}", ran.stderr);
     let (_, section) = ran.stdout.split_once(&format!("\n{heading}\n")).expect("the report has the section");
     let section = section.split("\n\n").next().unwrap_or(section).trim_end();
@@ -125,8 +128,16 @@ pub fn scenario(expectation: &str) -> String {
 /// Sends a request over a connection, and returns the status and body of the answer.
 pub fn exchange(mut stream: impl Read + Write, line: &str, headers: &str, body: &str) -> (u16, String) {
     let length = body.len();
-    write!(stream, "{line} HTTP/1.1\r\nConnection: close\r\nContent-Length: {length}\r\n{headers}\r\n{body}")
-        .expect("it reads");
+    let kind = if body.starts_with('{') && !headers.contains("Content-Type") {
+        "Content-Type: application/json\r\n"
+    } else {
+        ""
+    };
+    write!(
+        stream,
+        "{line} HTTP/1.1\r\nConnection: close\r\nContent-Length: {length}\r\n{kind}{headers}\r\n{body}"
+    )
+    .expect("it reads");
     let mut answer = String::new();
     stream.read_to_string(&mut answer).expect("it answers");
     let (head, body) = answer.split_once("\r\n\r\n").expect("an answer has a head");

@@ -120,7 +120,7 @@ fn a_program_that_never_listens_has_written_nothing() {
     let with = |keys: &str| {
         let scenario = format!(
             "name: loop\ncluster: {{ managers: 1 }}\nuntil: 60s\nimages: {{ mysql: {{ like: mysql, {keys} }} }}\n\
-             timeline: [{{ at: 0s, docker: 'service create -d --name db mysql:8.0' }}]\n"
+             timeline: [{{ at: 0s, docker: 'service create -d --name db -e MYSQL_ROOT_PASSWORD=x mysql:8.0' }}]\n"
         );
         output("never-ready", &[("loop.yaml", &scenario)], &["run", "loop.yaml"])
     };

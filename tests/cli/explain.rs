@@ -37,14 +37,14 @@ fn a_task_that_was_never_allocated_says_what_it_waits_for_and_not_where_it_would
 
 #[test]
 fn a_placed_task_shows_the_ranks_and_what_decided() {
-    let text = placement(&["run", "spread-evenly", "--explain", "s2.2"]);
+    let text = placement(&["run", "spread-evenly", "--ties", "by-id", "--explain", "s2.2"]);
     expect_file!["../testdata/explain-placed.txt"].assert_eq(&text);
 }
 
 #[test]
 fn preferences_generic_resources_and_tasks_that_come_with_a_node_are_explained_too() {
     let folder = folder("explain-zones");
-    let yaml = "name: zones\ncluster:\n  managers: [ { name: m1, availability: drain } ]\n  workers:\n    \
+    let yaml = "name: zones\ncluster:\n  settings: { ties: by-id }\n  managers: [ { name: m1, availability: drain } ]\n  workers:\n    \
                 - { name: w1, zone: az1, labels: { az: az1 }, generic: { gpu: [ g0, g1 ] } }\n    \
                 - { name: w2, zone: az2, labels: { az: az2 }, generic: { gpu: 1 } }\n    - { name: w3, zone: az2 }\ntimeline:\n  \
                 - { at: 0s, docker: \"service create --name train --replicas 3 --generic-resource gpu=1 \

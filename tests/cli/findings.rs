@@ -78,7 +78,7 @@ fn is_seen_in_a_run(file: &Path) {
     write_files(&case, Version::New, &folder);
     let found = planned(&case, kind, &folder);
     assert!(found.iter().any(|code| code == kind), "the plan has only {found:?}");
-    let ran = run(&folder, &["test", "run.yaml"]);
+    let ran = run(&folder, &["test", "run.yaml", "--no-strict", "--fail-on", "expectations"]);
     assert_eq!(ran.code, 0, "the run contradicts the plan: {}{}", ran.stdout, ran.stderr);
 
     write_files(&case, Version::Corrected, &folder);

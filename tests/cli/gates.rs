@@ -117,7 +117,10 @@ fn keep_fails_the_year_of_a_stack_and_changes_nothing_else() {
     // `--until` would cut the year short, so the saved scenario gets the earlier end.
     for (target, passes) in effort::rows([(availability - 0.005, true), (availability + 0.005, false)]) {
         let saved = typed(&folder, &format!("new a.yaml --mtbf 20d --keep {:.2}%", target * 100.0)).stdout;
-        let kept = json(&folder_with("keep-saved", &saved.replace("until: 365d", "until: 60d")), "");
+        let kept = json(
+            &folder_with("keep-saved", &saved.replace("until: 365d", "until: 60d")),
+            " --fail-on expectations",
+        );
         assert_eq!(
             (&kept["passed"], &kept["sites"][0]["availability"]),
             (&passes.into(), &availability.into())
@@ -249,7 +252,7 @@ const HARMS: [(&str, &str, &str, &str); 13] = [
 ];
 
 #[test]
-fn lasting_harm_fails_run_and_test_on_request_unless_an_expectation_names_it() {
+fn lasting_harm_fails_run_and_test_unless_an_expectation_names_it() {
     let images = "images:\n  web: { server: { ports: [80] } }\n  store: { data: { paths: [/data] } }\n\
                   \x20 crasher: { exit: { after: 2s, code: 1 } }\n  quitter: { exit: { after: 20s, code: 0 } }\n";
     assert_cases(expect_file!["../testdata/lasting-harm.txt"], HARMS, |(kind, timeline, naming, other)| {
@@ -259,11 +262,11 @@ fn lasting_harm_fails_run_and_test_on_request_unless_an_expectation_names_it() {
                 "{HOSTS}{images}until: 100s\ntimeline:\n{timeline}\nexpect:\n- {{ {expectation} }}\n"
             );
             let folder = folder_with("harm", &text);
-            let result = json(&folder, "");
+            let result = json(&folder, " --no-strict --fail-on expectations");
             assert_eq!(result["passed"], true, "{text}{}", result["expectations"]);
             let listed = &result["unexpected_harm"];
             assert_eq!(texts(listed, "kind").contains(&kind.to_owned()), is_listed, "{text}{listed}");
-            let tested = typed(&folder, "test a.yaml --fail-on harm");
+            let tested = typed(&folder, "test a.yaml --no-strict");
             assert_eq!(tested.code == 0, texts(listed, "kind").is_empty(), "{text}{tested:?}");
             assert!(
                 texts(listed, "text").iter().all(|clause| tested.stdout.contains(clause)),
@@ -408,7 +411,7 @@ fn a_pass_that_could_not_have_failed_is_not_tested() {
              expect: [{{ {empty} }},\n  {{ {sound} }}]\ntimeline:\n\
              - {{ at: 0s, docker: service create -d --name web --replicas 3 -p 80:80 web }}\n{events}\n"
         );
-        let result = json(&folder_with("evidence", &text), "");
+        let result = json(&folder_with("evidence", &text), " --no-strict --fail-on expectations");
         assert_eq!(result["passed"], true, "{text}{}", result["expectations"]);
         let [entry] = &result["untested"].as_array().expect("it is a list")[..] else {
             panic!("{text}{}", result["untested"])
@@ -487,7 +490,7 @@ fn a_partition_is_not_tested_for_a_site_without_calls() {
         FAIL a (seed 0)
           a.yaml:12: this expectation passed without evidence: no call to db was simulated, so the fault of the network at 30s may have cost more
             Give the image of its caller `calls` under `server`.
-        Something was not tested in 1 run, which fails with --strict.
+        Something was not tested in 1 run. Correct it, or add `allow_no_effect: true` to an entry that is meant so.
         0 passed, 1 failed
     "#]].assert_eq(&typed(&folder_with("site-partition", &scenario), "test a.yaml --strict").stdout);
 }
@@ -502,7 +505,7 @@ fn the_requests_of_a_site_must_cover_its_outages() {
         FAIL a (seed 0)
           a.yaml:12: this expectation passed without evidence: the site shop was down for 68.697 s in which no request was sent to it
             Let the traffic cover that time: check its `at` and `for`.
-        Something was not tested in 1 run, which fails with --strict.
+        Something was not tested in 1 run. Correct it, or add `allow_no_effect: true` to an entry that is meant so.
         0 passed, 1 failed
     "#]]
         .assert_eq(&typed(&folder_with("site-unobserved", &scenario), "test a.yaml --strict").stdout);

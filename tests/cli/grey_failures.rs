@@ -18,7 +18,7 @@ fn check(name: &str, images: &str, entry: &str, sources: &[(&str, &str)]) -> Str
     }
     let folder = folder(&format!("grey-{name}"));
     std::fs::write(folder.join("a.yaml"), text + &expect).expect("the file can be written");
-    let ran = run(&folder, &["run", "a.yaml", "--check", "--no-advice", "--no-tie-check"]);
+    let ran = run(&folder, &["run", "a.yaml", "--check", "--no-strict", "--fail-on", "expectations"]);
     assert_eq!(ran.code, 0, "{}{}", ran.stdout, ran.stderr);
     ran.stdout
 }

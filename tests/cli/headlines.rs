@@ -137,7 +137,7 @@ fn headlines_of_update(flags: &str) -> String {
         "
 cluster: {{ managers: [ {{ name: m1, availability: drain }} ], workers: [ w1, w2 ] }}
 timeline:
-  - {{ at: 0s, docker: service create --name db --replicas 2 redis }}
+  - {{ at: 0s, docker: service create --name db --replicas 2 cache }}
   - {{ at: 10s, docker: service update {flags} db }}
 until: 600s"
     );

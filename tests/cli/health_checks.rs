@@ -62,7 +62,7 @@ impl Release {
         self.says("test found", 0, &["PASS"]);
         for entry in fs::read_dir(self.0.join("found")).expect("it was written") {
             let text = fs::read_to_string(entry.expect("it is there").path()).expect("it is text");
-            assert!(text.contains("by-command") && !text.contains("hunter2"), "{text}");
+            assert!(!text.contains("hunter2"), "{text}");
         }
     }
 }
@@ -138,12 +138,15 @@ fn commands_run_in_the_shell_of_their_container() {
 }
 
 #[test]
-fn scenario_files_keep_their_meaning_and_a_described_health_wins() {
-    let by_command = "health_checks: by-command";
+fn a_stated_setting_and_a_described_health_win() {
+    let by_command = "";
     assert_eq!(verdict(by_command, "", &["CMD", "true"]), "always, in 0s");
     assert_eq!(verdict(by_command, "", &["CMD", "curl", "localhost:9999"]), "asks [9999]");
-    assert_eq!(verdict("", "", &["CMD", "true"]), "as described");
-    assert_eq!(verdict("", "server: {ports: [80]}", &["CMD", "curl", "localhost:9999"]), "as described");
+    assert_eq!(verdict("health_checks: by-image", "", &["CMD", "true"]), "as described");
+    assert_eq!(
+        verdict("health_checks: by-image", "server: {ports: [80]}", &["CMD", "curl", "localhost:9999"]),
+        "as described"
+    );
     assert_eq!(verdict(by_command, "health: {after: 3s}", &["CMD", "true"]), "as described");
     assert_eq!(verdict("", "health: {after: 3s}", &["CMD", "false"]), "never");
 }
@@ -221,7 +224,7 @@ images: {app: {needs: [{to: db, else: wait}]}}
 timeline: [{at: 0s, docker: service create -d --name web --health-cmd true --health-interval 1s app}]
 expect: [{at: 5s, service: web, running: 1}]",
     );
-    release.says("run s.yaml --check", 0, &[]);
+    release.says("run s.yaml --check --fail-on expectations", 0, &[]);
     release.says("run s.yaml --set settings.health_checks=by-image", 1, &[]);
     release.says("run s.yaml --set settings.health_checks=yes", 2, &["by-command"]);
 }

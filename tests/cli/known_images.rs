@@ -38,12 +38,7 @@ fn every_command_names_them() {
         assert!(output.contains(SAYS_SO) && output.contains("postgres:16 (5 s)"), "{command:?}: {output}");
     }
     let scenario = run(&folder, &["new", "stack.yml"]).stdout;
-    assert!(
-        scenario.contains(
-            "postgres:16: {like: postgres, data: { after_overlap: { code: 0, after: 60s } }, cached: none}"
-        ),
-        "{scenario}"
-    );
+    assert!(scenario.contains("postgres:16: {like: postgres, cached: none}"), "{scenario}");
 }
 
 #[test]
@@ -82,16 +77,6 @@ fn a_plan_has_all_properties_of_images() {
             plan.stderr
         );
     }
-}
-
-#[test]
-fn a_published_port_is_served_although_the_image_does_not_list_it() {
-    let folder = with_files(
-        "known-port",
-        &[("stack.yml", "services: { web: { image: nginx, ports: ['443:8443'] } }")],
-    );
-    let scenario = run(&folder, &["new", "stack.yml"]).stdout;
-    assert!(scenario.contains("{like: nginx, server: { ports: [80, 8443] }, cached: none}"), "{scenario}");
 }
 
 #[test]

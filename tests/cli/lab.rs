@@ -205,7 +205,7 @@ expect:
   - { at: 50s, node: w1, status: Ready }
   - { sometimes: [5s, 40s], service: web, running: 2 }
   - { at: 50s, service: web, running: 3 }
-  - { at: 70s, traffic: users, failed: 0 }
+  - { over: [60s, 70s], traffic: users, failed: 0 }
 ";
 
 #[test]
@@ -272,7 +272,7 @@ fn a_session_of_an_earlier_playground_keeps_its_hosts() {
 }
 
 #[test]
-fn hosts_share_their_files_in_scenarios_and_in_sessions_that_were_saved_that_way() {
+fn hosts_share_their_files_on_request_and_in_sessions_that_were_saved_that_way() {
     let read_by_manager = |settings: &str| {
         let text = format!(
             "name: s\ncluster: {{ managers: [m], workers: [w], settings: {{ {settings} }} }}\n\
@@ -280,8 +280,8 @@ fn hosts_share_their_files_in_scenarios_and_in_sessions_that_were_saved_that_way
         );
         script(&with_file("lab-shared-files", &text), &["run", "s.yaml"])["script"][0]["stdout"].clone()
     };
-    assert_eq!(read_by_manager(""), "one\n");
-    assert_eq!(read_by_manager("shell_files: per-host"), "");
+    assert_eq!(read_by_manager("shell_files: shared"), "one\n");
+    assert_eq!(read_by_manager(""), "");
 }
 
 #[test]

@@ -2,6 +2,7 @@
 #![cfg(feature = "proptest")]
 mod around;
 mod cases;
+mod committed_state;
 mod controller_bugs;
 mod exercised;
 mod guide;

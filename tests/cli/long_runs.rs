@@ -59,7 +59,7 @@ fn a_report_has_totals_and_why_tells_one_incident() {
 #[test]
 fn the_story_of_an_incident_has_only_its_own_late_requests() {
     let scenario = r#"name: two-crashes
-cluster: { managers: 3, workers: 3, settings: { fast_forward: true } }
+cluster: { managers: 3, workers: 3, settings: { ties: by-id, fast_forward: true } }
 timeline:
   - { at: 0s, docker: "service create --name web --replicas 6 -p 80:80 nginx:1.27" }
   - { at: 30s, traffic: { name: users, to: "web:80", through: [manager-1], rate: 10/s } }

@@ -157,8 +157,8 @@ fn a_crash_starts_the_timeout_of_heartbeats_and_then_the_restart_delay() {
     let (outcome, page) = play(known("worker-crash"), "");
     expect_test::expect![[r#"
         heartbeat of worker2: from 60.0 to 73.2, due at 73.2, then Down
-        restart-delay of web.3: from 73.2 to 78.2, due at 78.2
-        restart-delay of web.6: from 73.2 to 78.2, due at 78.2
+        restart-delay of web.2: from 73.2 to 78.2, due at 78.2
+        restart-delay of web.5: from 73.2 to 78.2, due at 78.2
     "#]]
     .assert_eq(&timers(&page));
     // Every request is counted once.
@@ -185,12 +185,12 @@ fn a_timer_that_is_cancelled_ends_early_and_promises_nothing() {
     let (_, page) = play(&small(&format!("{cut}{update}"), "150s"), "");
     expect_test::expect![[r#"
         heartbeat of worker-2: from 65.1 to 69.4, due at 73.7
-        old-task of web.1: from 100.0 to 103.4, due at 160.0
+        old-task of web.3: from 100.0 to 103.4, due at 160.0
         update-delay of web: from 103.8 to 115.0, due at 133.8
-        old-task of web.1: from 115.0 to 118.4, due at 175.0
-        old-task of web.2: from 118.8 to 122.2, due at 178.8
-        old-task of web.3: from 122.6 to 126.0, due at 182.6
-        update-monitor of web: from 126.5 to 131.5, due at 131.5
+        old-task of web.3: from 115.0 to 118.4, due at 175.0
+        old-task of web.1: from 118.9 to 122.3, due at 178.9
+        old-task of web.2: from 122.7 to 126.1, due at 182.7
+        update-monitor of web: from 126.6 to 131.6, due at 131.6
     "#]]
     .assert_eq(&timers(&page));
 }
@@ -237,7 +237,7 @@ fn the_nodes_of_each_decision_are_those_of_its_explanation() {
 
 #[test]
 fn a_decision_in_a_large_cluster_lists_few_nodes_and_counts_the_others() {
-    let text = "name: large\ncluster: { managers: 1, workers: 199 }\nuntil: 5s\ntimeline:\n  \
+    let text = "name: large\ncluster: { managers: 1, workers: 199, settings: { ties: by-id } }\nuntil: 5s\ntimeline:\n  \
                 - { at: 0s, docker: 'service create --name web --replicas 3 --constraint node.role==worker nginx' }\n";
     let (_, page) = play(text, "");
     let decisions = decisions(&page);

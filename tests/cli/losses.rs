@@ -59,6 +59,7 @@ cluster:
     - { name: e2, zone: east, labels: { zone: east } }
     - { name: w1, zone: west, labels: { zone: west } }
     - { name: w2, zone: west, labels: { zone: west } }
+  settings: { ties: by-id }
 images:
   acme/api: { pull: 4s, server: { listens_after: 3s, takes: 20ms } }
 timeline:

@@ -79,7 +79,10 @@ fn an_objective_with_nothing_to_measure_does_not_pass() {
     check(
         "cut-short",
         &["--until", "20s"],
-        &[("service: idle, downtime: 0s", "not reached", "ended at 20.000 s")],
+        &[
+            ("service: idle, downtime: 0s", "passed", "downtime 0.000 s"),
+            ("at: 30s, service: idle, downtime: 0s", "not reached", "ended at 20.000 s"),
+        ],
     );
 }
 
@@ -100,7 +103,9 @@ fn harnesses_and_sweeps_check_objectives() {
 
 #[test]
 fn latency_bounds_that_format_1_accepted_still_open() {
-    let exit_code = |keys| call("odd-bounds", &[keys], &["test", "a.yaml"]).code;
+    let exit_code = |keys| {
+        call("odd-bounds", &[keys], &["test", "a.yaml", "--no-strict", "--fail-on", "expectations"]).code
+    };
     assert_eq!(exit_code("at: 20s, traffic: users, p99: {}"), 0);
     assert_eq!(exit_code("at: 20s, traffic: users, p99: { min: 2s, max: 1s }"), 1);
     assert_eq!(exit_code("over: [10s, 20s], traffic: users, p99: { min: 2s, max: 1s }"), 2);

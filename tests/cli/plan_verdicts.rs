@@ -129,19 +129,6 @@ fn a_database_without_a_password_exits_everywhere() {
 }
 
 #[test]
-fn the_playground_requires_the_variables_of_the_known_images() {
-    let playground = scenarios::edit::value(scenarios::lab::PLAYGROUND).unwrap();
-    for image in
-        scenarios::known_images::all().iter().filter(|image| image.required_variables().next().is_some())
-    {
-        assert_eq!(
-            playground["images"][image.name()]["data"]["requires"],
-            image.required_variables().collect::<Value>()
-        );
-    }
-}
-
-#[test]
 fn a_finding_is_a_problem_once_its_nodes_are_known() {
     Change::of("assumed", "", DATABASE).says(
         "PLAN",

@@ -27,14 +27,14 @@ fn every_output_has_the_same_breakdown_of_the_time_to_heal() {
     let read = |file: &str| fs::read_to_string(folder.join("out").join(file)).expect("the report has it");
     expect![[r#"
         recovery,service,trigger,began_ns,ended_ns,healed,obstacle,filter,time_ns
-        1,web,first-start,3155598,659253367,true,no-task,,1462046
-        1,web,first-start,3155598,659253367,true,scheduling,,54235723
-        1,web,first-start,3155598,659253367,true,start,,600400000
-        2,web,fault,30000000000,45933022451,true,undetected-loss,,10530894579
-        2,web,fault,30000000000,45933022451,true,no-task,,2186313
-        2,web,fault,30000000000,45933022451,true,restart-delay,,4997813687
-        2,web,fault,30000000000,45933022451,true,scheduling,,2127872
-        2,web,fault,30000000000,45933022451,true,start,,400000000
+        1,web,first-start,3155598,662016422,true,no-task,,3702524
+        1,web,first-start,3155598,662016422,true,scheduling,,54758300
+        1,web,first-start,3155598,662016422,true,start,,600400000
+        2,web,fault,30000000000,45933526591,true,undetected-loss,,10530317837
+        2,web,fault,30000000000,45933526591,true,no-task,,3133029
+        2,web,fault,30000000000,45933526591,true,restart-delay,,4996866971
+        2,web,fault,30000000000,45933526591,true,scheduling,,2808754
+        2,web,fault,30000000000,45933526591,true,start,,400400000
     "#]]
     .assert_eq(&read("recoveries.csv"));
     assert!(read("recoveries.svg").contains("undetected loss 10.5 s"));

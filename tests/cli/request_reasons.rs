@@ -42,7 +42,7 @@ fn requests_have_the_reason_of_the_hop_that_decided_them() {
     let folder = folder("request-reasons");
     assert_cases(expect_file!["../testdata/request-reasons.txt"], scenarios(), |(name, text)| {
         fs::write(folder.join("case.yaml"), text).expect("the file can be written");
-        let ran = run(&folder, &["run", "case.yaml", "--check", "--format", "json"]);
+        let ran = run(&folder, &["run", "case.yaml", "--ties", "by-id", "--check", "--format", "json"]);
         assert_eq!(ran.code, 0, "{name}: {}", ran.stderr);
         let report: Value = serde_json::from_str(&ran.stdout).expect("it is JSON");
         let sources = report["traffic"].as_array().expect("it has sources");

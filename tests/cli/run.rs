@@ -13,7 +13,7 @@ const BREAKS: &str = "{ at: 35s, node: worker-2, availability: Drain }";
 const TWO_SWARMS: &str = r#"
 name: two-swarms
 seed: 1
-cluster: { managers: 3, workers: 1 }
+cluster: { managers: 3, workers: 1, settings: { ties: by-id } }
 timeline:
   - { at: 1s, docker: "service create --detach --name web app:1" }
   - { at: 10s, fault: { cut: [ manager-1, manager-2 ] } }
@@ -27,6 +27,7 @@ const SWARMS_THAT_MEET: &str = r#"
 name: swarms-that-meet
 cluster:
   managers: [ { name: a1, zone: east }, { name: a2, zone: east }, { name: b1, zone: west } ]
+  settings: { ties: by-id }
 timeline:
   - { at: 0s, docker: "service create --detach --name web --replicas 3 nginx" }
   - { at: 30s, fault: { cut: [ east, west ], for: 200s } }
@@ -191,7 +192,7 @@ fn a_report_of_ours_may_be_written_again() {
     assert_eq!(report("zero-downtime-recipe"), with_requests);
     assert_eq!(report("zero-downtime-recipe"), with_requests);
     assert_eq!(
-        report("worker-failure"),
+        report("enough-managers"),
         [
             "metrics.csv",
             "metrics.json",
@@ -314,7 +315,7 @@ fn programs_find_the_managers_in_the_one_object_that_is_printed() {
 #[test]
 fn the_story_says_of_a_fault_that_it_changed_nothing_and_of_a_disk_that_it_recovered() {
     let folder = folder("without-effect");
-    let scenario = "name: idle\ncluster: { managers: 1, workers: [ w1, w2 ] }\ntimeline:\n  \
+    let scenario = "name: idle\ncluster: { managers: 1, workers: [ w1, w2 ], settings: { ties: by-id } }\ntimeline:\n  \
         - { at: 0s, docker: \"service create --detach --name web nginx\" }\n  \
         - { at: 1s, fault: { restart: w1 } }\n  \
         - { at: 2s, fault: { thaw: w1 } }\n  \
@@ -353,7 +354,7 @@ fn of_two_swarms_the_one_that_the_tables_show_counts_everywhere() {
 #[test]
 fn tables_without_a_leader_are_what_a_manager_knew() {
     let folder = folder("without-quorum");
-    let scenario = "name: without-quorum\ncluster: { managers: 3, workers: 1 }\ntimeline:\n  \
+    let scenario = "name: without-quorum\ncluster: { managers: 3, workers: 1, settings: { ties: by-id } }\ntimeline:\n  \
         - { at: 0s, docker: \"service create --detach --name web --replicas 4 nginx\" }\n  \
         - { at: 20s, fault: { crash: [ manager-2, manager-3, worker-1 ] } }\nuntil: 60s\n";
     fs::write(folder.join("quorum.yaml"), scenario).expect("the file can be written");
@@ -476,7 +477,7 @@ fn lost_requests_have_a_reason_and_what_would_have_saved_them() {
     for title in [
         "&quot;of-a&quot;: requests per second to a",
         "&quot;of-a&quot;: failed per second",
-        "refused 668",
+        "refused 669",
         "reset 13",
     ] {
         assert!(chart.contains(title), "{title}");

@@ -73,8 +73,8 @@ fn ctl_runs_lines_of_the_lab_shell_and_saves_what_they_did() {
     assert_eq!(served.ctl("hostname").stdout, "worker-2\n");
     assert!(served.ctl("ufw status").stdout.contains("inactive"));
     let stack = "cat > stack.yml <<'EOF'\nservices:\n  web:\n    image: nginx\n    command: echo-$$HOME\n    ports: ['8081:80']\nEOF";
-    assert_eq!(served.line(stack).0, 0);
     assert_eq!(served.ctl("exit").code, 0);
+    assert_eq!(served.line(stack).0, 0);
     assert_eq!(served.ctl("docker stack deploy --detach -c stack.yml shop").code, 0);
     assert!(served.saved_run().contains("Creating service shop_web"));
     let compared = served.ctl("kubernetes");

@@ -80,7 +80,7 @@ fn outages_of_zones_are_added_to_the_steps_of_a_seed() {
 }
 
 #[test]
-fn storms_say_what_has_happened_in_them_and_an_empty_batch_fails_with_strict() {
+fn storms_say_what_has_happened_in_them_and_an_empty_batch_fails() {
     let folder = folder("storms-strict");
     let typed = |line: &str| run(&folder, &line.split(' ').collect::<Vec<_>>());
     let zones = typed("storm --seeds 0..4 --minutes 2 --zones");
@@ -89,8 +89,7 @@ fn storms_say_what_has_happened_in_them_and_an_empty_batch_fails_with_strict() {
     assert_eq!(zones.code, 0);
 
     let calm = typed("storm --seeds 0..2 --minutes 1 --basic");
-    assert!(calm.code == 0 && calm.stdout.contains("Not tested: no fault took effect"), "{}", calm.stdout);
-    assert_eq!(typed("storm --seeds 0..2 --minutes 1 --basic --strict").code, 1);
+    assert!(calm.code == 1 && calm.stdout.contains("Not tested: no fault took effect"), "{}", calm.stdout);
     assert_eq!(
         typed("sweep --storms --seeds 0..1 --minutes 1 --strict").code,
         1,

@@ -56,29 +56,29 @@ fn a_stack_must_keep_a_replica_and_its_data_and_recover() {
     expect![[r#"
         One fault is enough to break stack.yml.
 
-        1. shop_db, which has one replica, loses its data and is down for 23 s
-           if:    at 13 s: worker-1 loses power for 60 s
+        1. shop_db, which has one replica, loses its data and is down for 25 s
+           if:    at 13 s: worker-2 loses power for 60 s
            why:   afterwards, the replica of shop_db runs; shop_db is without its earlier data: shop_db.1
-                  now uses the volume shop_data on worker-2; what it wrote before is in the volume shop_data
-                  on worker-1
-                  at 30.882 s, shop_db.1 starts on worker-2 with an empty volume: its data stays behind in
-                  the volume shop_data on worker-1
+                  now uses the volume shop_data on worker-1; what it wrote before is in the volume shop_data
+                  on worker-2
+                  at 33.282 s, shop_db.1 starts on worker-1 with an empty volume: its data stays behind in
+                  the volume shop_data on worker-2
            also:  4 other single faults do the same
            swarm-sim run storms/1-shop.yaml
 
-        2. shop_web is down for 11 s
-           if:    at 13 s: the engine of worker-1 is killed, and stays down for 60 s
-           and:   at 74 s, just after a node has returned: worker-2 loses power for 5 s
-           why:   no replica of shop_web serves, because of the crash of worker-2 at 74 s; the managers need
-                  time to notice that shop_web has lost its task on worker-2
-           also:  it takes both faults; 3 other pairs do the same
+        2. shop_web is down for 42 s
+           if:    at 13 s: the engine of worker-2 is stopped for 60 s
+           and:   at 28 s, while a task is replaced: worker-1 is drained for 60 s
+           why:   no replica of shop_web serves; no node can take shop_web: the 2 eligible nodes are down,
+                  drained or paused, and its constraints exclude other nodes
+           also:  it takes both faults; 6 other pairs do the same
            swarm-sim run storms/2-shop.yaml
 
-        Tried 26 single faults at 1 moment, 26 of 2022 pairs and 8 triples. 2 other checks held in all of
+        Tried 26 single faults at 1 moment, 26 of 1996 pairs and 8 triples. 2 other checks held in all of
         them.
-        Tasks ran in 60 of 60 cases (299 placed), and were hit by a fault or command in 51. Took effect:
-        crash in 17, stop in 11, kill in 14, freeze in 13, cut in 8, kill_task in 10, update in 9, drain in
-        13.
+        Tasks ran in 60 of 60 cases (310 placed), and were hit by a fault or command in 52. Took effect:
+        crash in 19, stop in 12, kill in 12, freeze in 12, cut in 11, kill_task in 13, update in 6, drain in
+        8.
         The single faults began at 13 s.
         Not tried: crashes while services first start.
         No site: no service is known to have users.
@@ -235,7 +235,7 @@ fn a_command_of_the_scenario_that_a_fault_defeats_is_named() {
 #[test]
 fn a_finding_can_be_searched_again_but_is_never_replaced_by_that() {
     let folder = with_file("storm-again", "stack.yml", STACK);
-    storm(&folder, "stack.yml --faults crash --runs 3");
+    storm(&folder, "stack.yml --faults crash --runs 8");
     let printed = storm(&folder, "storms/1-shop.yaml --runs 1");
     assert!(
         printed.contains("--out")
@@ -259,6 +259,7 @@ fn it_says_what_is_assumed_and_what_its_files_lack() {
     assert!(printed.contains("Unknown: UNSET_PASSWORD"), "{printed}");
     fs::write(folder.join("keys.yml"), STACK.replace("workers:", "worker:")).expect("the folder is writable");
     assert!(storm(&folder, "keys.yml --runs 1").contains("the unknown key `worker` is ignored"));
+    fs::write(folder.join("stack.yml"), STACK).expect("the folder is writable");
     let scenario = "name: beside\ncluster: { managers: 1, workers: 1 }\ntimeline: [{ at: 0s, docker: stack deploy -c stack.yml shop }]\n";
     fs::write(folder.join("beside.yaml"), scenario).expect("the folder is writable");
     let remark = run(&folder, &["storm", "beside.yaml", "--runs", "3"]).stderr;
@@ -362,7 +363,7 @@ fn the_output_of_docker_inspect_is_sent_to_import() {
 #[test]
 fn variables_work_in_a_stack_from_standard_input() {
     let folder = with_file("storm-piped", "stack.yml", &STACK.replace("web:1", "'web:${UNSET_TAG:-1}'"));
-    let mut piped = crate::common::command(&folder, &["storm", "-", "--runs", "3"]);
+    let mut piped = crate::common::command(&folder, &["storm", "-", "--runs", "30"]);
     let ran = piped
         .stdin(fs::File::open(folder.join("stack.yml")).expect("it was written"))
         .output()

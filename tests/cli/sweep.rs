@@ -184,7 +184,13 @@ fn combinations_that_do_not_differ_have_no_best_one() {
 fn a_sweep_warns_of_failed_commands_and_of_equal_placements() {
     let folder = folder("sweep-common");
     // The update names no service that exists, so no run shows what it costs.
-    fs::write(folder.join("wrong.yaml"), UPDATE.replace("app:2 web", "app:2 shop_web")).expect("written");
+    fs::write(
+        folder.join("wrong.yaml"),
+        UPDATE
+            .replace("app:2 web", "app:2 shop_web")
+            .replace("workers: 3 }", "workers: 3, settings: { ties: by-id } }"),
+    )
+    .expect("written");
     let sweep = ["sweep", "wrong.yaml", "--seeds", "0..2", "--out", "a"];
     let said = run(&folder, &sweep).stdout;
     assert!(said.contains("a docker command failed: "), "{said}");

@@ -93,7 +93,7 @@ fn a_mismatch_names_the_version_that_pinned_the_hash() {
     };
     let older = format!(
         "  it was pinned by swarm-sim 0.1.0, and this is {VERSION}: \
-         CHANGELOG.md lists the results that were corrected since; --update pins the new hash"
+         since 0.7.0, the seed breaks ties and known images apply everywhere, which changes most hashes; --update pins the new one"
     );
     assert_eq!(hint(""), Some(older));
     assert_eq!(hint(&format!("#pinned-by-{VERSION} 0 0\n")), None);

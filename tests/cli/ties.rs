@@ -10,9 +10,9 @@ use crate::common::as_typed::run;
 use crate::common::folder;
 
 const ONE_REPLICA: &str = r#"name: one-replica
-cluster: { managers: 1, workers: 2 }
+cluster: { managers: 1, workers: 2, settings: { ties: by-id } }
 timeline:
-  - { at: 0s, docker: "service create --name db -p 5432:5432 postgres" }
+  - { at: 0s, docker: "service create --name db -p 5432:5432 shop/db" }
   - { at: 10s, traffic: { name: users, to: "db:5432", through: [manager-1], rate: 2/s, for: 20s } }
   - { at: 15s, fault: { crash: worker-1 } }
 until: 45s
@@ -27,13 +27,13 @@ const STACK: &str = "services:
     deploy: { resources: { reservations: { memory: 6G } }, placement: { constraints: [node.hostname == worker-1] } }
 ";
 const DEPLOY: &str = "name: deploy
-cluster: { managers: 1, workers: 1 }
+cluster: { managers: 1, workers: 1, settings: { ties: by-id } }
 timeline: [ { at: 0s, docker: stack deploy -c stack.yml s } ]
 until: 10s
 ";
 
 const VOLUME: &str = r#"name: volume
-cluster: { managers: 1, workers: 2 }
+cluster: { managers: 1, workers: 2, settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "service create --name db --mount type=volume,source=data,target=/data db:1" }
   - { at: 10s, docker: "service update --image db:2 db" }
@@ -187,32 +187,33 @@ fn the_flag_means_the_setting() {
 }
 
 #[test]
-fn new_scenarios_have_seeded_ties() {
+fn new_scenarios_leave_ties_to_the_seed() {
     let folder = with_scenario("new", "");
     let node = r#"[{"ID": "n1", "Spec": {"Role": "manager"}, "Description": {"Hostname": "one"}, "Status": {"State": "ready"}}]"#;
     fs::write(folder.join("dump.json"), node).expect("written");
     for arguments in [&["new"][..], &["new", "stack.yml"], &["import", "dump.json"]] {
         let ran = run(&folder, arguments);
         let file = scenarios::edit::value(&ran.stdout).expect("it prints YAML");
-        assert_eq!(file["cluster"]["settings"]["ties"], "seeded", "{arguments:?}: {}", ran.stderr);
+        assert!(
+            file["cluster"].is_object() && file["cluster"]["settings"]["ties"].is_null(),
+            "{arguments:?}: {}",
+            ran.stderr
+        );
     }
 }
 
 /// `SEEDS=0..20` tries more seeds.
 #[test]
-fn the_library_holds_with_seeded_ties_unless_a_scenario_is_about_a_tie() {
+fn the_library_holds_with_any_seed_unless_a_scenario_is_about_a_tie() {
     let seeds = std::env::var("SEEDS").unwrap_or_else(|_| format!("0..{}", effort::cases(3)));
     let is_about_a_tie = |name: &&str| {
         let file = library::text(name).and_then(scenarios::edit::value).expect("it is YAML");
         file["cluster"]["settings"]["ties"] == "by-id"
     };
     let (exceptions, others): (Vec<&str>, Vec<&str>) = library::short_runs().partition(is_about_a_tie);
-    assert_eq!(exceptions, ["stale-backends", "udp-sticks", "update-stalls"]);
+    assert_eq!(exceptions, ["stale-backends", "update-stalls"]);
     let others: Vec<&str> = effort::named(others).collect();
-    let ran = run(
-        &folder("ties-library"),
-        &[&["test", "--ties", "seeded", "--seeds", &seeds], &others[..]].concat(),
-    );
+    let ran = run(&folder("ties-library"), &[&["test", "--seeds", &seeds], &others[..]].concat());
     let failures: Vec<&str> = ran.stdout.lines().filter(|line| !line.starts_with("PASS")).collect();
     assert_eq!(ran.code, 0, "{}{}", failures.join("\n"), ran.stderr);
 }

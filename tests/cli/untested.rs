@@ -1,4 +1,4 @@
-//! All commands give the same list of what was not tested, and `--strict` fails for it.
+//! All commands give the same list of what was not tested, and tests fail for it.
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -22,15 +22,15 @@ fn typed(folder: &Path, line: &str) -> ProgramOutput {
 }
 
 #[test]
-fn every_command_has_the_list_and_only_strict_fails() {
+fn every_command_has_the_list_and_tests_fail_for_it() {
     let folder = folder_with("untested-commands", &[("a.yaml", BAD_RELEASE)]);
     let tested = typed(&folder, "test a.yaml").stdout;
     expect![[r#"
-        PASS bad-release (seed 0)
+        FAIL bad-release (seed 0)
           a.yaml:6: no service or container used the image `shop/web:2`
             Did you mean `ghcr.io/shop/web:2`?
-        Something was not tested in 1 run, which would fail with --strict.
-        1 passed
+        Something was not tested in 1 run. Correct it, or add `allow_no_effect: true` to an entry that is meant so.
+        0 passed, 1 failed
     "#]]
     .assert_eq(&tested);
     let entry: String = tested.split_inclusive('\n').skip(1).take(2).collect();
@@ -46,7 +46,9 @@ fn every_command_has_the_list_and_only_strict_fails() {
         "compare a.yaml settings.heartbeat=2s --seeds 0..10",
         "compare a.yaml --also kubernetes --seeds 0..2",
     ] {
-        for (flag, code) in [("", 0), (" --strict", 1)] {
+        for (flag, code) in
+            [("", i32::from(!command.starts_with("compare"))), (" --no-strict", 0), (" --strict", 1)]
+        {
             let ran = typed(&folder, &format!("{command}{flag}"));
             assert_eq!((ran.code, ran.stdout.matches(&entry).count()), (code, 1), "{command}{flag}: {ran:?}");
         }

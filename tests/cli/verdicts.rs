@@ -258,8 +258,11 @@ fn failures_that_vary_by_chance_do_not_hide_advice_against_overload() {
 #[test]
 fn a_random_scheduler_does_not_place_tasks_alike() {
     for (strategy, is_alike) in [("binpack", true), ("random", false)] {
-        let line = format!("sweep spread-or-binpack --vary strategy=spread,{strategy} --seeds 0..2");
-        let text = printed(&folder(&format!("verdicts-{strategy}")), &line);
+        let folder = folder(&format!("verdicts-{strategy}"));
+        let scenario = scenarios::library::text("spread-or-binpack").expect("it is built in");
+        fs::write(folder.join("s.yaml"), scenario.replace("settings: { ", "settings: { ties: by-id, "))
+            .expect("written");
+        let text = printed(&folder, &format!("sweep s.yaml --vary strategy=spread,{strategy} --seeds 0..2"));
         assert_eq!(text.contains("place tasks alike"), is_alike, "{text}");
     }
 }

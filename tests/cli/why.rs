@@ -37,7 +37,7 @@ fn a_task_that_loses_its_node_during_the_restart_delay_is_replaced_because_of_th
     ];
     for (loss, reason) in losses {
         let text = format!(
-            "name: two\nseed: 3\ncluster: {{ managers: [m1], workers: [w1, w2, w3] }}\nuntil: 120s\ntimeline:
+            "name: two\nseed: 3\ncluster: {{ managers: [m1], workers: [w1, w2, w3], settings: {{ ties: by-id }} }}\nuntil: 120s\ntimeline:
   - {{ at: 0s, docker: service create --name web --constraint node.role==worker nginx }}
   - {{ at: 30s, fault: {{ crash: w1 }} }}
   - {loss}\n"
@@ -350,16 +350,16 @@ fn dedent(section: &str) -> String {
 #[test]
 fn a_task_says_why_it_got_its_node() {
     expect_test::expect![[r#"
-        web.5#2 was created at 40.533 s, because worker-2 went Down at 40.53 s: its heartbeats stopped because of the crash of worker-2 at 30 s
-        web.5#2 went to manager-1 at 40.587 s: tied with manager-2
-        `swarm-sim run` with `--explain web.5` shows how the scheduler rated each node"#]].assert_eq(&dedent(&library_section("Why", &["worker-failure", "web.5"])));
+        web.3#2 was created at 40.533 s, because worker-2 went Down at 40.53 s: its heartbeats stopped because of the crash of worker-2 at 30 s
+        web.3#2 went to worker-1 at 40.586 s: tied with manager-1
+        `swarm-sim run` with `--explain web.3` shows how the scheduler rated each node"#]].assert_eq(&dedent(&library_section("Why", &["worker-failure", "web.3"])));
 }
 
 #[test]
 fn traffic_without_failures_gives_its_result() {
     expect_test::expect![[r#"
         6 requests were sent to web-alb: 6 answered, 0 failed
-        the answers came from web-alb.1 and web-alb.2#1"#]]
+        the answers came from web-alb.2 and web-alb.1#1"#]]
     .assert_eq(&dedent(&library_section("Right now", &["routing-mesh-any-node", "at-master"])));
 }
 
@@ -370,7 +370,7 @@ fn a_crash_loop_is_explained_and_keeps_dockers_message() {
     expect_test::expect![[r#"
         1 of 1 task is listed as running
         a.1 is in a crash loop: 31 of its tasks have failed since 1.757 s (exit 1), and the restart policy replaces each after 5s, without a limit of attempts
-          1.757 s  a.1 has failed (exit 1) (31 times, about every 6 s, the last at 193.942 s)
+          1.757 s  a.1 has failed (exit 1) (31 times, about every 6 s, the last at 193.947 s)
                    | task: non-zero exit (1)"#]]
     .assert_eq(&dedent(&sections.join("\n")));
 }

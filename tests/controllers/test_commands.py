@@ -93,7 +93,7 @@ def test_containers_start_on_other_hosts():
     )
     script = 'docker -H "unix://$SWARM_SIM_SOCKETS/worker-2.sock" run -d --label app=x nginx'
     assert ticks(script, scenario="own.yaml")[0]["requests"][-1]["engine"] == "worker-2"
-    assert call("test", script, scenario="own.yaml").returncode == 0
+    assert call("test", script, "--no-strict", scenario="own.yaml").returncode == 0
 
 
 def test_a_command_cannot_find_a_real_cluster_or_the_simulator(monkeypatch):

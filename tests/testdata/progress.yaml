@@ -1,6 +1,6 @@
 # The output of waiting clients, for services and jobs of every mode and every way in which a wait ends.
 name: progress
-cluster: { managers: 3, workers: 3 }
+cluster: { managers: 3, workers: 3, settings: { ties: by-id } }
 images:
   batch: { exit: { code: 0, after: 3s } }
   crasher: { exit: { code: 1, after: 1s } }

@@ -1,19 +1,28 @@
 //! A controller that moves replicas back to a node that has returned, which Swarm never does. With and without a bug.
 use swarm_sim::{Availability, Cluster, NodeState, TaskState, UpdateState};
 
-/// The first attempt: it updates each service whose replicas are uneven.
+/// The first attempt: it updates each service of which one node has more replicas than another.
 ///
-/// The bug: an update takes longer than the controller waits, and each new one starts over with the same replica.
+/// The bug: three replicas on two nodes can never be equal, so it updates such a service for ever.
 #[must_use]
 pub fn first_attempt(swarm: &Cluster) -> Vec<String> {
-    swarm.services().filter(|service| is_uneven(swarm, service)).map(update).collect()
+    swarm.services().filter(|service| imbalance(swarm, service) > 0).map(update).collect()
 }
 
-/// The repair: it leaves a service alone while that is being updated.
+/// The repair: it accepts a difference of one replica, and leaves a service alone while that is being updated.
 #[must_use]
 pub fn patient(swarm: &Cluster) -> Vec<String> {
-    let is_idle = |service: &&str| swarm.service(service).update() != Some(UpdateState::Updating);
-    swarm.services().filter(is_idle).filter(|service| is_uneven(swarm, service)).map(update).collect()
+    swarm
+        .services()
+        .filter(|service| is_idle(swarm, service) && is_uneven(swarm, service))
+        .map(update)
+        .collect()
+}
+
+/// True unless a service is being updated.
+#[must_use]
+pub fn is_idle(swarm: &Cluster, service: &str) -> bool {
+    swarm.service(service).update() != Some(UpdateState::Updating)
 }
 
 fn update(service: &str) -> String {
@@ -23,6 +32,11 @@ fn update(service: &str) -> String {
 /// True if one usable node has at least two replicas more than another.
 #[must_use]
 pub fn is_uneven(swarm: &Cluster, service: &str) -> bool {
+    imbalance(swarm, service) > 1
+}
+
+/// How many more replicas the fullest usable node has than the emptiest.
+fn imbalance(swarm: &Cluster, service: &str) -> usize {
     let mut tasks = swarm.tasks(service);
     tasks.retain(|task| task.desired <= TaskState::Running);
     let mut nodes = swarm.nodes();
@@ -30,5 +44,5 @@ pub fn is_uneven(swarm: &Cluster, service: &str) -> bool {
     let counts = || {
         nodes.iter().map(|node| tasks.iter().filter(|task| task.host.as_ref() == Some(&node.host)).count())
     };
-    counts().max().zip(counts().min()).is_some_and(|(most, fewest)| most >= fewest + 2)
+    counts().max().zip(counts().min()).map_or(0, |(most, fewest)| most - fewest)
 }

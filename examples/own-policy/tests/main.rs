@@ -45,8 +45,10 @@ fn the_search_finds_nothing_in_the_repair() -> Result<(), CheckFailure> {
 fn search_with(controller: fn(&Cluster) -> Vec<String>) -> Result<Coverage, CheckFailure> {
     let is_even = |swarm: &Cluster| !rebalancer::is_uneven(swarm, "app-1");
     let harness = Harness::new()
-        .controller(secs(3), controller)
-        .eventually("replicas are even", secs(60), is_even)
+        .controller(secs(20), controller)
+        .recovers("replicas are even and at rest", secs(120), move |swarm| {
+            is_even(swarm) && rebalancer::is_idle(swarm, "app-1")
+        })
         .sometimes("they are uneven", move |swarm| !is_even(swarm));
     roomy_clusters().services(1..=1).runs(64).check(&harness)
 }

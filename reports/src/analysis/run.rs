@@ -125,8 +125,7 @@ impl<'a> Run<'a> {
         self.state_hashes.last().expect("the state is hashed at the end").1
     }
 
-    /// True if no expectation failed and no invariant was violated. With `--strict`, everything must also have been tested.
-    /// With `--fail-on harm`, expectations must name all lasting harm.
+    /// True if no expectation failed and no invariant was violated. The notes must also get through their gates.
     #[must_use]
     pub fn passed(&self) -> bool {
         self.violations.is_empty()

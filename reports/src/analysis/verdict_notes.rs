@@ -4,17 +4,26 @@ use crate::analysis::controllers::{ControllerDefect, ControllerLog};
 use crate::analysis::lasting::LastingHarm;
 use crate::analysis::untested::Untested;
 
+/// What fails a run besides its expectations and invariants. A test has both gates, and exploring has none.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Gates {
+    /// An input without effect, or a pass without evidence.
+    pub untested: bool,
+    /// Lasting harm that no expectation names.
+    pub harm: bool,
+}
+
 /// The notes of a run.
 #[derive(Clone, Debug, Default)]
 pub struct VerdictNotes {
     /// What was not tested, in the order of the lines.
     pub untested: Vec<Untested>,
-    /// True if anything untested fails the run.
-    pub is_strict: bool,
     /// The lasting harm that no expectation names.
     pub unexpected: Vec<LastingHarm>,
-    /// True if such harm fails the run.
-    pub fails_on_harm: bool,
+    /// Which of the two lists fail the run.
+    pub gates: Gates,
+    /// True if the run is no test although it has expectations, because the command line has moved its end. It cannot pass.
+    pub is_exploration: bool,
     /// What the controllers have done.
     pub controllers: Vec<ControllerLog>,
 }
@@ -24,9 +33,9 @@ impl VerdictNotes {
     pub(crate) fn none() -> &'static Self {
         static NONE: VerdictNotes = VerdictNotes {
             untested: Vec::new(),
-            is_strict: false,
             unexpected: Vec::new(),
-            fails_on_harm: false,
+            gates: Gates { untested: false, harm: false },
+            is_exploration: false,
             controllers: Vec::new(),
         };
         &NONE
@@ -41,6 +50,6 @@ impl VerdictNotes {
     /// True if the run fails because of them.
     #[must_use]
     pub fn fails(&self) -> bool {
-        self.is_strict && !self.untested.is_empty() || self.fails_on_harm && !self.unexpected.is_empty()
+        self.gates.untested && !self.untested.is_empty() || self.gates.harm && !self.unexpected.is_empty()
     }
 }

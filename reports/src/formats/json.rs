@@ -14,6 +14,7 @@ use sim_core::model::{Fact, NodeId, PortConfig, ServiceId, Task};
 use sim_core::progress::{ProgressEnd, ServiceProgress};
 
 use crate::analysis::answer::RunAnswer;
+use crate::analysis::lasting::LastingHarm;
 use crate::analysis::losses::Remedy;
 use crate::analysis::run::is_long_run;
 use crate::analysis::untested::Untested;
@@ -111,7 +112,7 @@ fn without_traffic(answer: &RunAnswer<'_>) -> Value {
             "params": scenario.params_json(),
         },
         "ended_ns": run.recording.ended.as_nanos(),
-        "passed": run.passed(),
+        "passed": if run.notes.is_exploration && run.passed() { Value::Null } else { run.passed().into() },
         "expectations": run.expectations.iter().map(expectation).collect::<Vec<_>>(),
         "untested": run.notes.untested.iter().map(Untested::json).collect::<Vec<_>>(),
         "unexpected_harm": unexpected_harm(run),
@@ -170,10 +171,13 @@ pub(crate) fn expectation(expectation: &ExpectationResult) -> Value {
 }
 
 fn unexpected_harm(run: &Run<'_>) -> Value {
-    let harms = run.notes.unexpected.iter();
-    harms
-        .map(|harm| json!({ "kind": harm.kind.name(), "subject": harm.subject, "text": harm.to_string() }))
-        .collect()
+    run.notes.unexpected.iter().map(harm_json).collect()
+}
+
+/// An element of `unexpected_harm`.
+#[must_use]
+pub fn harm_json(harm: &LastingHarm) -> Value {
+    json!({ "kind": harm.kind.name(), "subject": harm.subject, "text": harm.to_string() })
 }
 
 fn violations(run: &Run<'_>) -> Vec<Value> {

@@ -30,7 +30,7 @@ pub(crate) fn verdict_sections(
 /// The harm that a passed check would hide. A run that checks nothing has only its answer.
 fn unexpected_harm(run: &Run<'_>, locale: Locale) -> Option<Section> {
     let notes = run.notes;
-    let is_check = notes.fails_on_harm || !run.expectations.is_empty();
+    let is_check = notes.gates.harm || !run.expectations.is_empty();
     let sentence = unexpected_sentence(&notes.unexpected, locale).filter(|_| is_check)?;
     Some(Section::new(Topic::Caveats, vec![Block::Line(Tone::Bad, sentence)]))
 }
@@ -44,7 +44,7 @@ fn verdict(run: &Run<'_>, findings: Option<(Tone, String)>, locale: Locale) -> V
     let count = |verdict| run.expectations.iter().filter(|result| result.verdict == verdict).count();
     let passed = count(ExpectationStatus::Passed);
     let skipped = count(ExpectationStatus::NotReached);
-    let (tone, word) = match (run.passed(), run.expectations.is_empty()) {
+    let (tone, word) = match (run.passed(), run.expectations.is_empty() || run.notes.is_exploration) {
         (true, true) => (Tone::Good, say!(locale, "report-done")),
         (true, false) => (Tone::Good, say!(locale, "report-passed")),
         (false, _) => (Tone::Bad, say!(locale, "report-failed")),

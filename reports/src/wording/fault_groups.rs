@@ -55,6 +55,12 @@ fn describe(members: &[&AppliedFault], healed: Option<Healed>, names: &Names, lo
         Fault::LoseDisk { .. } => (None, Some(say!(locale, "fault-lose-disk-past", hosts, count))),
         Fault::Restart { .. } => (None, Some(say!(locale, "fault-restart-past", hosts))),
         Fault::Kill { .. } => (None, Some(say!(locale, "fault-kill-past", count, hosts))),
+        Fault::Shutdown { reboots: true, .. } => {
+            (None, Some(say!(locale, "fault-reboot-past", count, hosts)))
+        }
+        Fault::Shutdown { reboots: false, .. } => {
+            (None, Some(say!(locale, "fault-shutdown-past", count, hosts)))
+        }
         Fault::Stop { .. } => (None, Some(say!(locale, "fault-stop-past", count, hosts))),
         Fault::Freeze { .. } => (None, Some(say!(locale, "fault-freeze-past", count, hosts))),
         Fault::Thaw { .. } => (None, Some(say!(locale, "fault-thaw-past", count, hosts))),

@@ -172,6 +172,8 @@ pub(crate) fn sentence(
             name,
             swarm = name.is_some_and(|name| name.starts_with("--providers.docker.swarm"))
         ),
+        ProxyProblem::UnknownFlag => say!(locale, "proxy-unknown-flag", proxy, name),
+        ProxyProblem::PortTaken => say!(locale, "proxy-port-taken", proxy, name),
         ProxyProblem::FlagTooNew => say!(locale, "proxy-flag-too-new", proxy, name),
         ProxyProblem::UnknownLabel => {
             say!(locale, "proxy-unknown-label", proxy, service, name)

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use docker_api as api;
 use scenarios::cluster::secs;
 use scenarios::edit::yaml;
-use scenarios::{Cluster, Scenario, ScenarioOptions};
+use scenarios::{Cluster, Scenario, ScenarioOptions, known_images};
 use serde_json::{Map, Value, json};
 use sim_core::Keep;
 use sim_core::kernel::SortedSet;
@@ -37,15 +37,23 @@ pub struct Imported {
     pub remarks: Vec<String>,
 }
 
+/// Whether the entry for a known image says `like`, without which it replaces all that is known.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum KnownImages {
+    Named,
+    LeftOut,
+}
+
 impl Dump {
     /// The cluster as a scenario file, without a timeline.
     #[must_use]
     pub fn to_scenario(&self, values: Values) -> Imported {
         if values == Values::Keep {
-            return self.clone().write(None);
+            return self.clone().write(None, KnownImages::Named);
         }
         let readers = LabelReaders::of(self);
-        let mut imported = remove::from_all_but_specs(self, &readers).write(Some(&readers));
+        let mut imported =
+            remove::from_all_but_specs(self, &readers).write(Some(&readers), KnownImages::Named);
         let has_free_text = |service: &api::Service| {
             let container = &service.spec.task_template.container_spec;
             let mut labels = service.spec.labels.keys().chain(container.labels.keys());
@@ -61,15 +69,21 @@ impl Dump {
         imported
     }
 
+    /// The scenario with all values, for commands that describe its images by themselves.
+    #[must_use]
+    pub fn to_bare_scenario(&self) -> String {
+        self.clone().write(None, KnownImages::LeftOut).text
+    }
+
     /// Adjusts the dump and writes its scenario. With `readers`, specs lose the values that may be secret.
-    fn write(mut self, readers: Option<&LabelReaders>) -> Imported {
+    fn write(mut self, readers: Option<&LabelReaders>, known: KnownImages) -> Imported {
         let adjustments = adjust(&mut self);
         self.remarks.extend(adjustments);
         let services = histories(&self);
-        let first_attempt = self.write_with(&services, readers, &SortedSet::new());
+        let first_attempt = self.write_with(&services, readers, known, &SortedSet::new());
         // Replicas that wait in the dump must go on waiting, even if nothing that is simulated is in their way.
         match released_replicas(&first_attempt.text, &services) {
-            Some(stuck) => self.write_with(&services, readers, &stuck),
+            Some(stuck) => self.write_with(&services, readers, known, &stuck),
             None => first_attempt,
         }
     }
@@ -80,6 +94,7 @@ impl Dump {
         &self,
         services: &[ServiceHistory<'_>],
         readers: Option<&LabelReaders>,
+        known: KnownImages,
         stuck: &SortedSet<(String, Slot)>,
     ) -> Imported {
         let mut remarks = self.remarks.clone();
@@ -115,7 +130,12 @@ impl Dump {
         cluster.retain(|_, value| value.as_array().is_none_or(|list| !list.is_empty()));
         let mut text = self.heading();
         text.push_str(&yaml::entry("cluster", &Value::Object(cluster)));
-        let images = pull_times(services);
+        let mut images = pull_times(services);
+        for (name, entry) in images.iter_mut().filter(|_| known == KnownImages::Named) {
+            if let Some(image) = known_images::of_reference(name) {
+                entry["like"] = image.name().into();
+            }
+        }
         if !images.is_empty() {
             text.push_str("# Nodes without a task of these images have to pull them first.\n");
             text.push_str(&yaml::entry("images", &Value::Object(images)));

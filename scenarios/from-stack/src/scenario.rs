@@ -259,7 +259,6 @@ fn heading(prepared: &Prepared, has_assumed_labels: bool, notes: &[&str]) -> Str
 fn write_cluster(prepared: &Prepared, text: &mut String) {
     text.push_str("cluster:\n");
     write_hosts(&prepared.setup, text);
-    text.push_str(&crate::inputs::checks::settings_line());
     let mut write_list = |key: &str, items: Vec<String>| {
         if !items.is_empty() {
             let _ = writeln!(text, "  {key}: [{}]", items.join(", "));

@@ -7,7 +7,7 @@ use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::command::{DockerCommand, StackCommand};
 use sim_core::model::setup::by_image::image_key;
 use sim_core::model::setup::{
-    HostSetup, ImageProfile, ImageSetup, MemoryUse, Needs, Settings, Setup, Start, SwarmPart,
+    HostSetup, ImageProfile, ImageSetup, MemoryUse, Needs, ServerBehaviour, Settings, Setup, Start, SwarmPart,
 };
 use sim_core::model::{HostId, IdMap, ObjectId, ServiceSpec, ZoneId};
 use sim_core::policy::SharedPolicy;
@@ -15,7 +15,7 @@ use sim_core::record::Keep;
 
 use super::command::local_client;
 use super::{Cluster, CommandFailure, Harness};
-use crate::known_images;
+use crate::known_images::Fitting;
 
 /// The zone of machines that name none.
 const ZONE: &str = "default";
@@ -120,14 +120,15 @@ impl ClusterBuilder {
 
     /// Says how the containers of an image behave: `nginx`, or `nginx:1.28` for one tag.
     #[must_use]
-    pub fn image(mut self, name: &str, profile: ImageProfile) -> Self {
+    pub fn image(mut self, name: &str, mut profile: ImageProfile) -> Self {
+        profile.serves_with_any_command |= profile.server != ServerBehaviour::default();
         let image = ImageSetup { profile, ..ImageSetup::default() };
         self.setup.images.listed.insert(image_key(name).into_owned(), image);
         self
     }
 
-    /// Lets the images of a stack behave as the program `swarm-sim` knows them: PostgreSQL keeps data, Traefik is a proxy, and so on.
-    /// Call it with the text of each version that you will deploy. [`ClusterBuilder::image`] takes precedence.
+    /// Fits the known images to the services of a stack before the run. Without it, each command does that for its own services,
+    /// so a later configuration that may open other ports applies only from then on. [`ClusterBuilder::image`] takes precedence.
     ///
     /// # Errors
     /// If docker refuses the text.
@@ -241,8 +242,9 @@ impl ClusterBuilder {
             }
             setup.hosts.insert(HostId::from_index(index), host);
         }
-        let described: Vec<String> = setup.images.listed.keys().cloned().collect();
-        known_images::describe(&mut setup, &known, &|image| described.iter().any(|name| name == image));
+        if let Some(fitting) = Fitting::of(&setup, known) {
+            fitting.apply(&mut setup);
+        }
         setup.until = SimTime::FAR_FUTURE;
         let keep = if drops_facts { Keep::Nothing } else { Keep::Facts };
         harness.start_setup(Arc::new(setup), seed, keep)

@@ -1,17 +1,20 @@
 //! Docker commands on a running cluster.
 use std::cell::Cell;
 use std::fmt;
+use std::sync::Arc;
 
 use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::model::details::CommandDetails;
 use sim_core::model::setup::{ClientCommand, Stimulus};
-use sim_core::model::{CommandId, DockerCommand, Fact, FactRecord, HostId};
+use sim_core::model::{CommandId, DockerCommand, Fact, FactRecord, HostId, Service, ServiceSpec};
 use sim_core::record::Recorder;
 use stacks::Client;
 
 use super::{Cluster, Watcher, secs};
 use crate::docker::{self, CommandError, PastedText, ReplicaCount, Surroundings};
+use crate::known_images::Fitting;
 use crate::prompt::{ClientHost, client_host};
+use crate::specs::{specs_after, standalone_spec};
 
 /// How long a client waits for its engine. A real one has no timeout.
 pub(crate) const ANSWER_TIMEOUT: SimDuration = secs(120);
@@ -213,8 +216,28 @@ impl Cluster {
         self.enter(Stimulus::Commands { host: None, commands }, watcher);
     }
 
-    /// Gives a command its id, and the address that its host is to adopt.
+    /// Describes the known images that a command needs.
+    fn describe_images_of(&mut self, command: &DockerCommand) {
+        let view = self.simulation.view();
+        let before = |reference: &str| {
+            let store = view.store()?;
+            let has_id = |service: &&Arc<Service>| service.id.text(view.seed()).starts_with(reference);
+            let service = store.service_by_name(reference).or_else(|| store.services().find(has_id))?;
+            Some(ServiceSpec::clone(&service.spec))
+        };
+        let mut specs = specs_after(command, &before);
+        specs.extend(standalone_spec(command));
+
+        if let Some(fitting) = Fitting::of(view.setup(), specs) {
+            let (simulation, recorder) = self.parts_mut();
+            simulation.describe_images(|setup| fitting.apply(setup));
+            recorder.use_images(simulation.view().setup());
+        }
+    }
+
+    /// Gives a command its id, its known images, and the address that its host is to adopt.
     pub(super) fn next_command(&mut self, line: &str, command: DockerCommand) -> ClientCommand {
+        self.describe_images_of(&command);
         let id = CommandId(self.commands);
         self.commands += 1;
         ClientCommand { adopts_address: self.adopted_address.take(), ..ClientCommand::new(id, line, command) }

@@ -112,8 +112,7 @@ impl Cluster {
     }
 
     fn read_fault(&self, text: &str) -> Result<ResolvedFaults, ScenarioErrors> {
-        let view = self.simulation.view();
-        resolve::fault(text, view.setup(), view.leader())
+        resolve::fault(text, &self.simulation)
     }
 
     /// Like [`Cluster::fault`], after `span` has passed, for example while a command waits for its answer. The target
@@ -122,7 +121,7 @@ impl Cluster {
     /// # Errors
     /// If the text is wrong.
     pub fn fault_after(&mut self, span: SimDuration, text: &str) -> Result<(), ScenarioErrors> {
-        let ResolvedFaults { faults, lasts } = self.read_fault(text)?;
+        let ResolvedFaults { faults, lasts, .. } = self.read_fault(text)?;
         self.schedule_faults(span, faults, lasts);
         Ok(())
     }
@@ -134,7 +133,7 @@ impl Cluster {
         watcher: &mut dyn Watcher,
     ) -> Option<(SimDuration, Vec<Stimulus>)> {
         let pairs: Vec<String> = fault.iter().map(|(key, value)| format!("{key}: {value}")).collect();
-        let ResolvedFaults { faults, lasts } =
+        let ResolvedFaults { faults, lasts, .. } =
             self.read_fault(&pairs.join(", ")).expect("the fault is valid");
         let mut repairs = Vec::new();
         for fault in faults {

@@ -69,7 +69,7 @@ pub enum RunFailure {
     Panic(String),
     /// The test could not have failed, for this reason.
     NothingToCheck(String),
-    /// A strict search has found no failure, but has not tested these things.
+    /// Nothing has failed, but these things were not tested.
     NotTested(Vec<Untested>),
     /// A controller that is a [process](Harness::process) could not be tested, for this reason.
     Controller(String),
@@ -397,7 +397,7 @@ impl fmt::Display for RunFailure {
             RunFailure::Controller(problem) => f.write_str(problem),
             RunFailure::NothingToCheck(reason) => write!(f, "nothing is checked: {reason}"),
             RunFailure::NotTested(entries) => {
-                writeln!(f, "no case has failed, but a strict check must leave nothing untested")?;
+                writeln!(f, "nothing has failed, but something was not tested")?;
                 entries.iter().try_for_each(|entry| writeln!(f, "Not tested: {entry}"))
             }
         }

@@ -10,7 +10,7 @@ use crate::controllers::DeclaredController;
 use crate::declared::POLICY_SUBJECT;
 use crate::edit::{self, yaml};
 use crate::error::Location;
-use crate::fault_plan::takes_scripts;
+use crate::fault_plan::has_fixed_timeline;
 
 /// A controller that runs as a process on a host, for [`Harness::process`]. `swarm_sim::controller::from_fn` makes one.
 #[derive(Clone, Debug)]
@@ -50,9 +50,9 @@ impl Controller {
         let host = setup
             .host(host)
             .ok_or_else(|| format!("the controller {name} is on {host}, which is no host"))?;
-        if !takes_scripts(setup) || setup.shell.is_some() {
+        if !has_fixed_timeline(setup) {
             return Err(format!(
-                "the controller {name} cannot be combined with a script, `failures`, `leader` or fast-forward"
+                "the controller {name} cannot be combined with a script, `failures`, `leader`, `host_of` or fast-forward"
             ));
         }
         let (every, from, at) = (*every, SimTime::ZERO + *every, Location::default());

@@ -132,7 +132,7 @@ impl ServiceStatus {
         self.update
     }
 
-    /// Its spec. None if it does not exist, or no manager runs.
+    /// Its spec. None if it does not exist.
     #[must_use]
     pub fn spec(&self) -> Option<&ServiceSpec> {
         self.spec.as_deref()
@@ -211,8 +211,7 @@ impl Cluster {
         services.map(|(_, service)| service.name.as_str())
     }
 
-    /// The tasks of a service in the store of the managers, old ones included. Empty if there is no such service or no
-    /// manager runs.
+    /// The tasks of a service in the store of the managers, old ones included. Empty if there is no such service.
     #[must_use]
     pub fn tasks(&self, service: &str) -> Vec<TaskStatus> {
         self.stored_tasks(service).map(|task| self.task_status(task)).collect()
@@ -228,7 +227,7 @@ impl Cluster {
 
     pub(super) fn task_status(&self, task: &Task) -> TaskStatus {
         let view = self.simulation().view();
-        let node = task.node.and_then(|id| view.store()?.node(id));
+        let node = task.node.and_then(|id| self.store()?.node(id));
         let service = task.service.and_then(|id| self.objects().service(id));
         let is_per_node = service
             .is_some_and(|service| matches!(service.mode, ServiceMode::Global | ServiceMode::GlobalJob));
@@ -237,7 +236,7 @@ impl Cluster {
 
         TaskStatus {
             id: task.id,
-            name: view.task_name(task.id).unwrap_or_default(),
+            name: view.task_name(task.id).unwrap_or_else(|| self.objects().task_name(task.id)),
             host: node.map(|node| view.host_name(node.host).to_owned()),
             state: task.status.state,
             desired: task.desired_state,
@@ -248,20 +247,22 @@ impl Cluster {
         }
     }
 
-    /// All nodes, in the order in which they joined, as `docker node ls` lists them on the leader.
+    /// All nodes, in the order in which they joined, as `docker node ls` lists them on the leader. While no manager runs, they
+    /// are as last committed, and none has the status of a manager.
     #[must_use]
     pub fn nodes(&self) -> Vec<NodeStatus> {
         let view = self.simulation().view();
         let mut nodes = Vec::new();
-        for listing in view.node_listings() {
-            let node = &listing.node;
+        for node in self.store().into_iter().flat_map(|store| store.nodes()) {
             let capacity = node.description.as_ref().and_then(|description| description.resources.clone());
             nodes.push(NodeStatus {
                 host: view.host_name(node.host).to_owned(),
                 state: node.status.state,
                 availability: node.spec.availability,
                 role: node.role,
-                manager: listing.manager.map(|status| ManagerCondition::of(status.leader, status.reachable)),
+                manager: view
+                    .manager_status(node.id)
+                    .map(|status| ManagerCondition::of(status.leader, status.reachable)),
                 labels: node.spec.annotations.labels.clone(),
                 capacity: capacity.unwrap_or_default(),
                 reserved: self.reserved_on(node.id),
@@ -332,8 +333,8 @@ impl Cluster {
     /// If the cluster has no such host.
     #[must_use]
     pub fn node(&self, host: &str) -> Option<NodeState> {
-        let view = self.simulation().view();
-        let node = view.node_of_host(self.host(host))?;
-        Some(view.store()?.node(node)?.status.state)
+        let host = self.host(host);
+        let newest = self.store()?.nodes().filter(|node| node.host == host).last()?;
+        Some(newest.status.state)
     }
 }

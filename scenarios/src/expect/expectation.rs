@@ -21,6 +21,18 @@ pub struct Expectation {
 }
 
 impl Expectation {
+    /// True if all of its conditions are objectives.
+    pub(crate) fn has_only_objectives(&self) -> bool {
+        let objectives = self.objectives().count();
+        if let ExpectationSubject::Service { conditions, .. } = &self.subject {
+            conditions.len() == objectives
+        } else if let ExpectationSubject::Traffic { conditions, .. } = &self.subject {
+            conditions.len() == objectives
+        } else {
+            false
+        }
+    }
+
     /// The service level objectives among its conditions.
     pub fn objectives(&self) -> impl Iterator<Item = &Objective> {
         let mut objectives = Vec::new();

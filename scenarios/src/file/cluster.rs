@@ -145,9 +145,9 @@ tables! {
         snapshot_interval: Option<YamlText>,
         /// Raft entries kept behind a snapshot for slow followers. Default: 500.
         slow_follower_entries: Option<YamlText>,
-        /// How ties are broken: `by-id` (the default) or `seeded` (at random).
+        /// How ties are broken: `seeded` (the default) at random, or `by-id` in the same way with every seed.
         ties: Option<YamlText>,
-        /// With `ties: seeded`, another number breaks ties differently and changes nothing else. Default: 0.
+        /// Another number breaks ties differently and changes nothing else. Default: 0.
         tie_seed: Option<YamlText>,
         /// How nodes are ranked: `swarmkit` (the default), `classic-spread`, `classic-binpack` or `classic-random`.
         scheduler: Option<YamlText>,
@@ -161,9 +161,9 @@ tables! {
         call_limit: Option<YamlText>,
         /// `containerd` (the default) or `classic`. Only the errors of failed pulls differ.
         image_store: Option<YamlText>,
-        /// What decides when a health check passes: `by-image` (the default), or `by-command`, which evaluates its command.
+        /// What decides when a health check passes: `by-command` (the default), or `by-image`: it passes once the program listens.
         health_checks: Option<YamlText>,
-        /// `shared` (the default): all hosts see the files that the lab shell writes. `per-host`: each host has its own.
+        /// By default, each host has its own files. `per-host`: it has only those of its system at first. `shared`: all see the same.
         shell_files: Option<YamlText>,
         /// `true`: the run jumps over the periods in which nothing changes. Default: `true` only with `failures`.
         fast_forward: Option<YamlText>,

@@ -19,7 +19,7 @@ tables! {
         /// (`shares`). Default: not known.
         second_writer: Option<YamlText>,
         /// The versions whose data it can read: `any` (the default), `same_major`, `same_minor`, `previous_major`, `older`,
-        /// or a range such as `8.0..8.4`.
+        /// or a range such as `8.0..8.4`, or `7.17..` up to its own.
         reads: Option<YamlText>,
         /// The version of the program, such as `17`, if the tag does not begin with it.
         version: Option<YamlText>,

@@ -1,7 +1,7 @@
 //! The key `expect` of a scenario file.
-use super::shapes::tables;
+use super::shapes::{FromNode, Mistakes, Shape, tables};
 use super::{NameList, NumberOrBounds, YamlText};
-use crate::yaml::Spanned;
+use crate::yaml::{Spanned, YamlNode, YamlPosition, YamlValue};
 
 tables! {
     /// An expectation: a time, a subject, and conditions.
@@ -47,22 +47,22 @@ tables! {
         /// Service: the number of all its tasks. Traffic: the number of tasks that have answered.
         tasks: Option<NumberOrBounds>,
         /// Service: the state of its update, such as `completed`, `paused` or `none`.
-        update: Option<YamlText>,
+        update: Option<NameList>,
         /// Service: what has become of its data: `kept`, `lost`, `empty`, `older` or `damaged`.
-        data: Option<YamlText>,
+        data: Option<NameList>,
         /// Node: `Ready`, `Down`, `Unknown`, `Disconnected` or `none`.
-        status: Option<YamlText>,
+        status: Option<NameList>,
         /// Node: `active`, `pause` or `drain`. Service, site or traffic: the share of requests that were answered in time, or of
         /// uptime for a service without requests; `99.9%` means at least 99.9 %.
-        availability: Option<NumberOrBounds>,
+        availability: Option<AvailabilityFile>,
         /// Service: the time without a serving replica. Site: the time for which it was not available. `5s` means at most 5 s.
         downtime: Option<NumberOrBounds>,
         /// Node: `Leader`, `Reachable`, `Unreachable` or `none`.
-        manager: Option<YamlText>,
+        manager: Option<NameList>,
         /// Task: its observed state, such as `Running`.
-        state: Option<YamlText>,
+        state: Option<NameList>,
         /// Task: its desired state.
-        desired: Option<YamlText>,
+        desired: Option<NameList>,
         /// Task: a part of its error.
         error: Option<YamlText>,
         /// Command: `true` if it must end with exit code 0.
@@ -127,5 +127,35 @@ tables! {
         min: Option<YamlText>,
         /// The highest allowed value.
         max: Option<YamlText>,
+    }
+}
+
+/// The states of a node, or the bounds of a share.
+#[derive(Debug)]
+pub enum AvailabilityFile {
+    /// One state, or a share.
+    Single(NumberOrBounds),
+    /// Several states.
+    List(NameList),
+}
+
+impl AvailabilityFile {
+    /// Where the value begins.
+    pub(crate) fn at(&self) -> YamlPosition {
+        match self {
+            AvailabilityFile::Single(single) => single.at(),
+            AvailabilityFile::List(list) => list.at(),
+        }
+    }
+}
+
+impl FromNode for AvailabilityFile {
+    const SHAPE: Shape = Shape::Either(&NumberOrBounds::SHAPE, &Shape::List(&Shape::Scalar));
+
+    fn read(node: YamlNode, mistakes: &mut Mistakes<'_>) -> Option<Self> {
+        if matches!(node.value, YamlValue::List(_)) {
+            return NameList::read(node, mistakes).map(AvailabilityFile::List);
+        }
+        NumberOrBounds::read(node, mistakes).map(AvailabilityFile::Single)
     }
 }

@@ -1,7 +1,7 @@
 //! The kinds of faults as files write them: their keys, their targets, their options, and the words with which errors describe them.
 use self::Targets::{Hosts, Image, Registry, Sides, Task};
 use super::shapes::tables;
-use super::{NameList, YamlText};
+use super::{FaultTargets, NameList, YamlText};
 use crate::units;
 use crate::yaml::{Spanned, YamlValue};
 
@@ -9,39 +9,41 @@ tables! {
     /// A fault: exactly one kind, and the keys that belong to it.
     struct FaultFile like "{ crash: worker-1, for: 30s }" {
         /// These hosts lose power.
-        crash: Option<NameList>,
+        crash: Option<FaultTargets>,
         /// These hosts lose power and the contents of their disks.
-        lose_disk: Option<NameList>,
+        lose_disk: Option<FaultTargets>,
         /// The engines of these hosts are killed.
-        kill: Option<NameList>,
+        kill: Option<FaultTargets>,
         /// The engines of these hosts shut down gracefully.
-        stop: Option<NameList>,
-        /// The engines of these hosts shut down gracefully, and start again after `for`. Default: `60s`.
-        reboot: Option<NameList>,
+        stop: Option<FaultTargets>,
+        /// These hosts shut down in an orderly way, and boot again after `for`. Default: `60s`.
+        reboot: Option<FaultTargets>,
+        /// These hosts shut down in an orderly way: their engines stop, and then they lose power.
+        shutdown: Option<FaultTargets>,
         /// A repair: these hosts, or their engines, start again if they are down. For running hosts, use `reboot`.
-        restart: Option<NameList>,
+        restart: Option<FaultTargets>,
         /// Nothing runs on these hosts until they are thawed.
-        freeze: Option<NameList>,
+        freeze: Option<FaultTargets>,
         /// These frozen hosts continue.
-        thaw: Option<NameList>,
+        thaw: Option<FaultTargets>,
         /// A network partition between two sides, such as `[w1, all]`.
-        cut: Option<Spanned<Vec<NameList>>>,
+        cut: Option<Spanned<Vec<FaultTargets>>>,
         /// Ends all faults of the links between two sides.
-        heal: Option<Spanned<Vec<NameList>>>,
+        heal: Option<Spanned<Vec<FaultTargets>>>,
         /// Messages between two sides take longer; needs `by`.
-        slow: Option<Spanned<Vec<NameList>>>,
+        slow: Option<Spanned<Vec<FaultTargets>>>,
         /// Packets between two sides are lost; needs `rate`.
-        loss: Option<Spanned<Vec<NameList>>>,
+        loss: Option<Spanned<Vec<FaultTargets>>>,
         /// A firewall between two sides closes ports; needs `port`. `[all, all]` closes them between all hosts.
-        block: Option<Spanned<Vec<NameList>>>,
+        block: Option<Spanned<Vec<FaultTargets>>>,
         /// Gossip over UDP between two sides is lost; needs `rate`.
-        gossip_loss: Option<Spanned<Vec<NameList>>>,
+        gossip_loss: Option<Spanned<Vec<FaultTargets>>>,
         /// Disk writes of these managers take longer; needs `by`.
-        slow_disk: Option<NameList>,
+        slow_disk: Option<FaultTargets>,
         /// The disks of these hosts have no space left: pulls and new containers fail, and so does a manager's next write.
-        disk_full: Option<NameList>,
+        disk_full: Option<FaultTargets>,
         /// The disks of these hosts have space again.
-        free_disk: Option<NameList>,
+        free_disk: Option<FaultTargets>,
         /// With `disk_full`: a manager's log is `repairable` (the default), `irreparable`, or `spared`.
         log: Option<YamlText>,
         /// The container of this task, such as `web.2`, is killed.
@@ -102,7 +104,8 @@ const LINK_OPTIONS: &[&str] = &["one_way", "for"];
 /// All kinds, in the order in which errors list them.
 pub(super) static FAULT_KINDS: &[FaultSyntax] = &[
     kind("crash", Hosts, &["for"], "the host loses power"),
-    kind("reboot", Hosts, &["for"], "the engine shuts down and starts again"),
+    kind("reboot", Hosts, &["for"], "the host shuts down and starts again"),
+    kind("shutdown", Hosts, &["for"], "the host shuts down"),
     kind("stop", Hosts, &["for"], "the engine shuts down"),
     kind("kill", Hosts, &["containers", "for"], "the engine is killed"),
     kind("freeze", Hosts, &["for"], "the host hangs"),

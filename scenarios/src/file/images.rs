@@ -23,6 +23,8 @@ tables! {
         token_lasts: Option<YamlText>,
         /// The programs in the image. A task that runs another one fails. Default: all.
         programs: Option<NameList>,
+        /// Programs that the image does not have, such as `[curl]`. A health check that calls one fails.
+        lacks: Option<NameList>,
         /// The users in the image. A task that runs as another one fails. Default: all.
         users: Option<NameList>,
         /// The platforms for which the image exists, such as `[linux/amd64]`. Default: all.

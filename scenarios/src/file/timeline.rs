@@ -8,7 +8,7 @@ use crate::yaml::Spanned;
 tables! {
     /// An entry of the timeline: exactly one of docker, script, fault, interrupt, traffic and note.
     struct EntryFile like "{ at: 10s, docker: \"service scale web=5\" }" {
-        /// The time since the start of the run, such as `30s`.
+        /// The time since the start of the run, such as `30s`, or since the entry before, such as `+20s`.
         at: YamlText,
         /// Repeats the entry at this interval, such as `1d`. It requires `until`.
         every: Option<YamlText>,

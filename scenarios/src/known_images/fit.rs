@@ -2,7 +2,8 @@
 
 use serde_json::{Value, json};
 use sim_core::kernel::{SimDuration, SortedSet};
-use sim_core::model::setup::{DataVersion, runs_program};
+use sim_core::model::program::usual::is_idle;
+use sim_core::model::setup::{DataVersion, Reads, runs_program};
 use sim_core::model::spec::{Mount, MountKind};
 use sim_core::model::{ContainerSpec, ServiceSpec};
 
@@ -43,6 +44,10 @@ impl Usage<'_> {
                 major.is_some_and(|major| (range[0]..=range[1]).contains(&major))
             }
             "series" => DataVersion::parse(self.tag) == DataVersion::parse(text),
+            "before" => {
+                let versions = DataVersion::parse(self.tag).zip(DataVersion::parse(text));
+                versions.is_some_and(|(own, limit)| !Reads::Older.allows(own, limit))
+            }
             "tag" => self.tag.contains(text),
             "variable" => sets_variable(),
             "no_variable" => !sets_variable(),
@@ -78,11 +83,23 @@ impl KnownImage {
         for variant in self.variants(usage).into_iter().filter_map(|variant| variant.get("image")) {
             merge(&mut keys, variant);
         }
+        let lacking = self.variants(usage).into_iter().rev().find_map(|variant| variant.get("lacks"));
+        if let Some(programs) = lacking.or(self.entry.get("lacks")) {
+            keys["lacks"] = programs.clone();
+        }
         let paths = data_paths(&keys);
         let moves_data = usage.containers().any(|container| may_move_data(container, &paths, &keys["data"]));
-        let moves_ports = usage.containers().any(|container| may_move_ports(container, &paths));
+        let moves_ports =
+            usage.containers().any(|container| !is_idle(container) && may_move_ports(container, &paths));
         if moves_data && !keeps_data {
             keys["data"] = json!({ "paths": [], "volumes": keys["data"]["volumes"] });
+        }
+        if !data_paths(&keys).is_empty() {
+            for key in ["requires", "after_overlap"] {
+                if let Some(value) = self.entry.get(key) {
+                    keys["data"][key] = value.clone();
+                }
+            }
         }
         if let Some(server) = keys.get_mut("server") {
             if moves_ports {

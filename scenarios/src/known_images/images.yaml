@@ -7,11 +7,12 @@
 #   requires  environment variables of which it needs one to start without data
 #   least_mib the memory that it needs with its default settings, in MiB. It is assumed
 #   used_as   `cache` if its data may be lost, unless it has the flag `--appendonly`
-#   after_overlap  the key of `data`, for stack files. `like` does not have it
+#   after_overlap  the key of `data`
 #   image     keys as under `images` of a scenario, for the newest version. `listens_after` is assumed
 #   variants  keys that replace those of `image`, in this order, if all conditions under `if` hold:
 #               majors    the first number of the tag is in this range
 #               series    the tag begins with these two numbers
+#               before    the tag is an earlier version than this one
 #               tag       the tag contains this text
 #               variable  a service sets this environment variable
 #               no_variable  no service sets it
@@ -65,8 +66,13 @@ mysql:
       second_writer: fails
       reads: older
   variants:
+    # A tag without a second number stands for the newest release, so `8` is 8.4.
     - if: { series: "8.4" }
       image: { data: { reads: 8.0..8.4 } }
+    - if: { series: "8" }
+      image: { data: { reads: 8.0..8.4 } }
+    - if: { majors: [9, 9] }
+      image: { data: { reads: 8.1.. } }
     - if: { majors: [5, 5] }
       least_mib: "128"
 
@@ -124,6 +130,10 @@ mongo:
       image: { data: { reads: 4.2..4.4 } }
     - if: { majors: [5, 5] }
       image: { data: { reads: 4.4..5.3 } }
+    - if: { majors: [8, 8] }
+      image: { data: { reads: 8.0.. } }
+    - if: { series: "8.0" }
+      image: { data: { reads: 7.0..8.0 } }
     - if: { argument: --configsvr }
       image: { data: { paths: [/data/configdb] } }
     - if: { majors: [2, 4] }
@@ -181,6 +191,11 @@ elasticsearch:
       commands: [eswrapper, elasticsearch]
       second_writer: fails
       reads: older
+  variants:
+    - if: { majors: [8, 8] }
+      image: { data: { reads: 7.17.. } }
+    - if: { majors: [9, 9] }
+      image: { data: { reads: 8.18.. } }
 
 # Caches, queues and coordination
 redis:
@@ -196,9 +211,11 @@ redis:
   used_as: cache
   image:
     server: { ports: [6379] }
-    data: { volumes: [/data], commands: [redis-server], second_writer: damages }
+    data: { paths: [/data], commands: [redis-server], second_writer: damages }
   # The format of its snapshots has changed with 7.0, 7.2 and 7.4.
   variants:
+    - if: { before: "8.6" }
+      image: { data: { volumes: [/data] } }
     - if: { majors: [5, 6] }
       image: { data: { reads: 1.0..6.2 } }
     - if: { series: "7.0" }
@@ -214,7 +231,7 @@ valkey:
   used_as: cache
   image:
     server: { ports: [6379] }
-    data: { volumes: [/data], commands: [valkey-server], second_writer: damages }
+    data: { paths: [/data], commands: [valkey-server], second_writer: damages }
 
 memcached:
   sources: [https://github.com/docker-library/memcached/blob/master/1/debian/Dockerfile]
@@ -373,6 +390,10 @@ prometheus:
   variants:
     - if: { argument: --storage.tsdb.no-lockfile }
       image: { data: { second_writer: damages } }
+    - if: { tag: distroless }
+      check: ~
+      lacks: [sh, curl, wget]
+      image: { data: { paths: [/prometheus], volumes: [] } }
 
 alertmanager:
   names: [prom/alertmanager, quay.io/prometheus/alertmanager]
@@ -402,7 +423,7 @@ node-exporter:
     server: { ports: [9100] }
 
 cadvisor:
-  names: [gcr.io/cadvisor/cadvisor, gcr.io/google-containers/cadvisor, google/cadvisor]
+  names: [ghcr.io/google/cadvisor, gcr.io/cadvisor/cadvisor, gcr.io/google-containers/cadvisor, google/cadvisor]
   sources: [https://github.com/google/cadvisor/blob/master/deploy/Dockerfile]
   image:
     server: { ports: [8080], listens_after: 2s }

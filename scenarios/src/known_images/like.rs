@@ -52,6 +52,13 @@ pub(crate) fn expand(
             let tag = tags.into_iter().find(|tag| !tag.is_empty()).unwrap_or_default();
             let is_version = is_same_image || !tags[0].is_empty();
             let mut keys = known.keys(&Usage { tag, is_version, services }, keeps_data);
+            // An image that is built on a known one may have further programs, and may set the required variables itself.
+            if !is_same_image {
+                keys["lacks"] = Value::Null;
+            }
+            if !is_same_image && keys["data"].is_object() {
+                keys["data"]["requires"] = Value::Null;
+            }
             // All tags of this image are the one version that `like` names.
             if !is_same_image && is_version && tag_of(&key.value).is_empty() && keys["data"].is_object() {
                 keys["data"]["reads"] = Value::Null;

@@ -4,12 +4,13 @@ use serde_json::{Map, Value, json};
 use sim_core::kernel::SortedMap;
 use sim_core::model::image::ImageReference;
 use sim_core::model::program::check::CheckVerdict;
+use sim_core::model::setup::HealthChecks;
 use sim_core::model::setup::by_image::{has_image_key, image_key};
-use sim_core::model::{ContainerSpec, HostId, ServiceSpec, Setup, TransportProtocol};
+use sim_core::model::{ContainerSpec, HostId, ServiceSpec, Setup};
 
-use super::fit::{Usage, data_paths, last_check};
+use super::fit::{Usage, last_check};
 use super::like::normalize_keys;
-use super::{KnownImage, expand, of_reference, tag_of, texts};
+use super::{KnownImage, expand, of_reference, tag_of};
 use crate::error::ScenarioErrors;
 use crate::source::SourceText;
 use crate::{edit, parse, resolve};
@@ -57,42 +58,14 @@ impl ImagesFile {
     }
 }
 
-/// An entry with `like` for each known image of these services, by reference.
-#[must_use]
-pub fn entries(services: &[ServiceSpec]) -> Map<String, Value> {
-    let entry = |(reference, users): (&str, Vec<&ServiceSpec>)| {
-        let known = of_reference(reference)?;
-        let mut entry = json!({ "like": known.name() });
-        let keys = known.keys(&usage(reference, &users), false);
-        // Whoever publishes a port has made the program listen there.
-        let mut ports: Vec<String> = texts(&keys["server"]["ports"]).map(str::to_owned).collect();
-        let usual = ports.len();
-        for port in users.iter().flat_map(|service| &service.endpoint).flat_map(|endpoint| &endpoint.ports) {
-            let port = match port.protocol {
-                TransportProtocol::Tcp => port.target_port.to_string(),
-                TransportProtocol::Udp => format!("{}/udp", port.target_port),
-                TransportProtocol::Sctp => continue,
-            };
-            if !ports.contains(&port) && port != "0" {
-                ports.push(port);
-            }
-        }
-        if usual > 0 && ports.len() > usual {
-            entry["server"] = json!({ "ports": ports });
-        }
-        if let Some(exit) = known.entry.get("after_overlap").filter(|_| !data_paths(&keys).is_empty()) {
-            entry["data"] = json!({ "after_overlap": exit });
-        }
-        Some((reference.to_owned(), entry))
-    };
-    by_reference(services).into_iter().filter_map(entry).collect()
-}
-
-/// The [`entries`] for a set-up. If that evaluates the commands of health checks, they leave these to decide.
+/// An entry with `like` for each known image of these services, by reference. If the set-up evaluates the commands of health
+/// checks, the entries leave these to decide.
 #[must_use]
 pub fn entries_for(setup: &Setup, services: &[ServiceSpec]) -> Map<String, Value> {
-    let mut entries = entries(services);
-    if !setup.evaluates_checks {
+    let entry =
+        |reference: &str| Some((reference.to_owned(), json!({ "like": of_reference(reference)?.name() })));
+    let mut entries: Map<String, Value> = by_reference(services).into_keys().filter_map(entry).collect();
+    if setup.health_checks == HealthChecks::ByImage {
         return entries;
     }
     for (reference, users) in by_reference(services) {
@@ -134,7 +107,11 @@ pub fn describe(
     let before = setup.images.clone();
     let text = json!({ "name": "images", "cluster": { "managers": 1 }, "images": entries }).to_string();
     let file = ImagesFile { name: "the known images".to_owned(), text };
+    // An entry hides these tables of less specific ones, of which known images say nothing.
+    let unrelated =
+        (setup.needs.clone(), setup.memory.clone(), setup.on_stop.clone(), setup.error_rates.clone());
     file.add_to(setup, services).expect("known images are valid however they are used");
+    (setup.needs, setup.memory, setup.on_stop, setup.error_rates) = unrelated;
     for reference in entries.keys() {
         let usual = before.profile(reference, HostId(0));
         let image = setup.images.listed.get_mut(&*image_key(reference));
@@ -192,7 +169,7 @@ pub fn sentence<'a>(
     })
 }
 
-fn usage<'a>(reference: &'a str, services: &'a [&'a ServiceSpec]) -> Usage<'a> {
+pub(super) fn usage<'a>(reference: &'a str, services: &'a [&'a ServiceSpec]) -> Usage<'a> {
     Usage { tag: tag_of(reference), is_version: true, services }
 }
 

@@ -85,9 +85,12 @@ impl Player {
         let mut source = setup.shell.as_ref()?.source.clone();
         let base = without_scripts(setup, &source);
         source.seed = seed;
-        let mut player = Player::at_start(base, source, wording);
-        player.start_again();
-        Some(player)
+        let play = |base| {
+            let mut player = Player::at_start(base, source.clone(), wording.clone());
+            player.start_again();
+            player
+        };
+        Some(crate::generated::with_scripts(&base, seed, play, Player::setup))
     }
 
     fn at_start(base: Setup, source: ScriptSource, wording: Wording) -> Self {

@@ -17,10 +17,13 @@ use crate::scenario::{Scenario, ScenarioOptions};
 use crate::source::SourceText;
 use crate::{Expectation, When, limits};
 
+use super::migration;
+use crate::known_images::{self, Fitting};
 use crate::resolve::{
     cluster, controllers, existing, expectations, images, infrastructure, kubernetes, load, parameters,
     server, settings, sites, timeline,
 };
+use crate::specs::programs_of;
 
 /// Time between the last event in a file and the end of the run, if the file does not set the end.
 const TIME_AFTER_LAST_EVENT: SimDuration = SimDuration::from_secs(30);
@@ -41,6 +44,7 @@ pub(super) fn assemble(
     scripts: Scripts<'_>,
 ) -> Result<Unplayed, ScenarioErrors> {
     let mut reader = Reader::new(source);
+    reader.is_known_proxy = known_images::is_proxy;
     let (of_scripts, played_hosts, end_of_scripts, expect) = match scripts {
         Scripts::Played { services, hosts, end } => (services, hosts, end, &file.expect[..]),
         Scripts::Unplayed => {
@@ -53,7 +57,12 @@ pub(super) fn assemble(
     let name = reader.given(&file.name, "name", Reader::plain_name).unwrap_or_default();
     let about = reader.given(&file.about, "about", Reader::text).unwrap_or_default();
     let seed = reader.given(&file.seed, "seed", number("seed", u64::MAX));
-    let settings = settings::resolve(&mut reader, file.cluster.value.settings.as_ref(), &options.sets);
+    let settings = settings::resolve(
+        &mut reader,
+        migration::default_settings(file),
+        file.cluster.value.settings.as_ref(),
+        &options.sets,
+    );
     reader.setup.kubernetes = kubernetes::resolve(&mut reader, file.kubernetes.as_ref(), &options.sets);
     let mut cluster =
         reader.within("cluster", |reader| cluster::resolve(reader, &file.cluster, &settings.settings));
@@ -132,12 +141,15 @@ pub(super) fn assemble(
         timeline: timeline.entries,
         until: options.until.unwrap_or(until),
         tie_seed: settings.tie_seed,
-        evaluates_checks: settings.evaluates_checks,
-        hosts_have_own_files: settings.hosts_have_own_files,
+        health_checks: settings.health_checks,
+        host_files: settings.host_files,
         has_failure_processes: !file.failures.is_empty(),
         sites,
         ..std::mem::take(&mut reader.setup)
     };
+    if let Some(fitting) = Fitting::of(&setup, programs_of(&setup)) {
+        fitting.apply(&mut setup);
+    }
     parameters::declare_unused(&mut reader, &file.params);
     reader.declared.source = Some(Arc::new(source.to_file()));
     if !timeline.plan.is_empty() {
@@ -182,10 +194,9 @@ fn times_of(expectations: &[Expectation]) -> Vec<SimTime> {
 /// Reports a script in a scenario whose run is not known while the script is played.
 fn check_scripts(reader: &mut Reader<'_>, timeline: &ResolvedTimeline) {
     if let Some(script) = timeline.scripts.first()
-        && (!timeline.plan.is_empty() || reader.setup.fast_forward.is_some())
+        && (!timeline.plan.processes.is_empty() || reader.setup.fast_forward.is_some())
     {
-        let problem =
-            Problem::Contradiction("a script cannot be combined with `failures`, `leader` or fast-forward");
+        let problem = Problem::Contradiction("a script cannot be combined with `failures` or fast-forward");
         reader.fail(script.at.clone(), problem, "write its commands as `docker` entries");
     }
 }

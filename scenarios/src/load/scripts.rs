@@ -1,4 +1,5 @@
 //! Plays the scripts of a scenario: the step between reading and running. What they do becomes a part of the set-up.
+use sim_core::model::setup::fault_plan::FaultPlan;
 use std::sync::Arc;
 
 use reports::locale::Locale;
@@ -105,7 +106,7 @@ fn declare_entries(declared: &mut Declared, player: &Player, exchange: usize, li
 /// A set-up whose failures were drawn, and whose scripts were played, with this seed. The ids, tokens and waiting times of scripts
 /// depend on it.
 pub(crate) fn played_with(mut setup: Arc<Setup>, seed: u64) -> Arc<Setup> {
-    if generated::is_stale(&setup, seed) {
+    if setup.shell.is_none() && generated::is_stale(&setup, seed) {
         generated::generate(Arc::make_mut(&mut setup), seed);
     }
     let fits = setup.shell.as_ref().is_none_or(|session| session.source.seed == seed);
@@ -115,11 +116,31 @@ pub(crate) fn played_with(mut setup: Arc<Setup>, seed: u64) -> Arc<Setup> {
     Player::repeating(&setup, seed, Wording::default()).map_or(setup, |player| Arc::new(player.setup()))
 }
 
+/// Aims the faults with `host_of` again, after a change that can place the tasks elsewhere.
+pub(crate) fn aim_again(setup: &mut Setup, seed: u64) {
+    let aims_at_tasks =
+        FaultPlan::of(setup).is_some_and(|plan| plan.of_leader.iter().any(|outage| outage.task.is_some()));
+    if !aims_at_tasks {
+        return;
+    }
+    match Player::repeating(setup, seed, Wording::default()) {
+        Some(player) => *setup = player.setup(),
+        None => generated::generate(setup, seed),
+    }
+}
+
 fn play(Unplayed { scenario, scripts }: &Unplayed, client: &Client<'_>) -> Player {
-    let mut player =
-        Player::new(scenario.setup.clone(), scenario.seed, client, Wording::of(scenario, Locale::ENGLISH));
-    scripts.iter().for_each(|entry| player.play(entry.script.clone(), client));
-    player
+    generated::with_scripts(
+        &scenario.setup,
+        scenario.seed,
+        |setup| {
+            let mut player =
+                Player::new(setup, scenario.seed, client, Wording::of(scenario, Locale::ENGLISH));
+            scripts.iter().for_each(|entry| player.play(entry.script.clone(), client));
+            player
+        },
+        Player::setup,
+    )
 }
 
 /// Reports the lines that the shell has not understood.

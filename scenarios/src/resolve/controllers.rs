@@ -118,7 +118,7 @@ pub(crate) fn check(
 ) {
     if let Some(first) = controllers.first().filter(|_| is_played_beforehand) {
         let problem = Problem::Contradiction(
-            "controllers cannot be combined with a script, `failures`, `leader` or fast-forward",
+            "controllers cannot be combined with a script, `failures`, `leader`, `host_of` or fast-forward",
         );
         reader.fail(first.at.clone(), problem, "use `docker` entries, and faults that name their hosts");
     }

@@ -56,6 +56,9 @@ pub(super) fn of_image(reader: &mut Reader<'_>, file: &Spanned<DataFile>) -> Dat
         let Some((oldest, newest)) = text.split_once("..") else {
             return reader.word(text, at, "rule for versions", &READS);
         };
+        if newest.is_empty() {
+            return read_version(reader, oldest, at).map(Reads::Since);
+        }
         let (oldest, newest) = (read_version(reader, oldest, at)?, read_version(reader, newest, at)?);
         if !Reads::Older.allows(newest, oldest) {
             let problem = Problem::Invalid { what: "range of versions", text: text.to_owned() };

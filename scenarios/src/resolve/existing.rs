@@ -313,6 +313,6 @@ fn read_failure(reader: &mut Reader<'_>, file: &FailureFile, names: &PlaceNames)
     let depends_on = reader
         .given(depends_on, "depends_on", word("part of a spec", &scopes))
         .unwrap_or(FailureScope::Container);
-    let hosts = reader.each(nodes.iter().flat_map(TextOrList::texts), "nodes", names::host(names));
+    let hosts = nodes.as_ref().map(|nodes| reader.hosts(names, nodes, "nodes")).unwrap_or_default();
     Some(TaskFailure { end, depends_on, hosts: hosts.into_iter().collect() })
 }

@@ -13,7 +13,7 @@ use std::ops::RangeInclusive;
 use reports::analysis::sites::Site;
 
 use super::cluster::ResolvedCluster;
-use super::names::{self, PlaceNames};
+use super::names::PlaceNames;
 use super::reader::{HERE, Read, Reader, number, word};
 use super::timeline::ResolvedTimeline;
 use crate::Expectation;
@@ -68,7 +68,7 @@ impl ExpectationReader<'_, '_> {
         let late = self.late();
         let objectives = self.take_objectives(when);
         let conditions = DataCondition::ALL.map(|condition| (condition.word(), condition));
-        let data = self.reader.given(&self.file.data, "data", word("state of data", &conditions));
+        let data = self.reader.states(self.file.data.as_ref(), "data", word("state of data", &conditions));
         let because = self.reader.given(&self.file.because, "because", Reader::text);
         if self.reader.errors.len() > errors {
             return None;
@@ -105,8 +105,12 @@ impl ExpectationReader<'_, '_> {
                 }
                 _ => Some(text.to_owned()),
             })?;
-        let nodes = self.file.node.iter().flat_map(|nodes| nodes.texts());
-        let hosts = self.reader.each(nodes, "node", names::host(self.names));
+        let hosts = self
+            .file
+            .node
+            .as_ref()
+            .map(|nodes| self.reader.hosts(self.names, nodes, "node"))
+            .unwrap_or_default();
         Some(ContainerCount { label, hosts, alive })
     }
 
@@ -148,7 +152,9 @@ impl ExpectationReader<'_, '_> {
     /// Reads a number, or a table with `min` and `max`. `None` if the key is missing or invalid.
     fn bounds(&mut self, key: &str, value: &Option<NumberOrBounds>) -> Option<Bounds> {
         let range =
-            self.range(key, value, &number("number", 1_000_000_000), 0..=u64::MAX, |exact| exact..=exact)?;
+            self.range(key, value.as_ref(), &number("number", 1_000_000_000), 0..=u64::MAX, |exact| {
+                exact..=exact
+            })?;
         Some(Bounds { min: *range.start(), max: *range.end() })
     }
 
@@ -156,12 +162,12 @@ impl ExpectationReader<'_, '_> {
     fn range<T: Copy + Ord>(
         &mut self,
         key: &str,
-        value: &Option<NumberOrBounds>,
+        value: Option<&NumberOrBounds>,
         read: &impl Read<T>,
         widest: RangeInclusive<T>,
         single: fn(T) -> RangeInclusive<T>,
     ) -> Option<RangeInclusive<T>> {
-        let table = match value.as_ref()? {
+        let table = match value? {
             TextOrTable::Text(text) => return self.reader.given(text, key, read).map(single),
             TextOrTable::Table(table) => table,
         };

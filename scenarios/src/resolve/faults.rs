@@ -9,8 +9,9 @@ use super::infrastructure::{ClosedPorts, closed_ports, log_on_full_disk};
 use super::names::{self, ALL, PlaceNames};
 use super::reader::{HERE, Reader, position, unit, word};
 use crate::error::{Location, NameKind, Problem};
+use crate::fault_plan::leader::LEADER;
 pub(super) use crate::file::FaultFile;
-use crate::file::{FaultSyntax, NameList, Targets, TextOrList, YamlText, is_name};
+use crate::file::{FaultSyntax, FaultTargets, NameList, Targets, TextOrList, YamlText, is_name};
 use crate::yaml::Spanned;
 use crate::{suggest, units};
 
@@ -23,18 +24,32 @@ pub(crate) struct ResolvedFaults {
     pub(crate) faults: Vec<Fault>,
     /// The time until they are repaired.
     pub(crate) lasts: Option<SimDuration>,
+    /// The task of `host_of`, with its place. The placeholder of the leader then stands for its host.
+    pub(crate) task: Option<(String, Location)>,
 }
 
 /// The kind of a fault, with its targets.
 #[derive(Clone, Copy, Debug)]
 enum Kind<'a> {
-    Hosts(HostKind, &'a NameList),
-    DiskFull(&'a NameList),
-    FreeDisk(&'a NameList),
+    Hosts(HostKind, &'a FaultTargets),
+    DiskFull(&'a FaultTargets),
+    FreeDisk(&'a FaultTargets),
     Task(TaskKind, &'a YamlText),
     Registry(&'a YamlText),
     Push(&'a YamlText),
-    Links(LinkKind, &'a Spanned<Vec<NameList>>),
+    Links(LinkKind, &'a Spanned<Vec<FaultTargets>>),
+}
+
+impl<'a> Kind<'a> {
+    fn host_lists(self) -> &'a [FaultTargets] {
+        match self {
+            Kind::Hosts(_, hosts) | Kind::DiskFull(hosts) | Kind::FreeDisk(hosts) => {
+                std::slice::from_ref(hosts)
+            }
+            Kind::Links(_, sides) => &sides.value,
+            Kind::Task(..) | Kind::Registry(_) | Kind::Push(_) => &[],
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -43,6 +58,8 @@ enum HostKind {
     LoseDisk,
     Kill,
     Stop,
+    Reboot,
+    Shutdown,
     Restart,
     Freeze,
     Thaw,
@@ -88,7 +105,7 @@ pub(super) fn targets(reader: &mut Reader<'_>, file: &Spanned<FaultFile>, names:
             return name.map(|name| Target { kind: key, name, place: None }).into_iter().collect();
         }
     };
-    let Some(list) = list.filter(|list| !list.texts().is_empty()) else {
+    let Some(list) = list.filter(|list| !list.is_empty()) else {
         // Reading the whole fault says what is missing.
         resolve(reader, file, names, None);
         return Vec::new();
@@ -147,7 +164,8 @@ pub(crate) fn resolve(
             link_faults(reader, file, kind, pairs, one_way)
         }
     };
-    (reader.errors.len() == errors).then_some(ResolvedFaults { faults, lasts })
+    let task = aimed_task(reader, kind, key, names);
+    (reader.errors.len() == errors).then_some(ResolvedFaults { faults, lasts, task })
 }
 
 /// How long a fault lasts if the file does not say. None if it lasts until a repair.
@@ -169,7 +187,8 @@ fn kind<'a>(reader: &mut Reader<'_>, file: &'a FaultFile, at: &Location) -> Opti
         ("lose_disk", host(HostKind::LoseDisk, &file.lose_disk)),
         ("kill", host(HostKind::Kill, &file.kill)),
         ("stop", host(HostKind::Stop, &file.stop)),
-        ("reboot", host(HostKind::Stop, &file.reboot)),
+        ("reboot", host(HostKind::Reboot, &file.reboot)),
+        ("shutdown", host(HostKind::Shutdown, &file.shutdown)),
         ("restart", host(HostKind::Restart, &file.restart)),
         ("freeze", host(HostKind::Freeze, &file.freeze)),
         ("thaw", host(HostKind::Thaw, &file.thaw)),
@@ -246,19 +265,33 @@ fn check_keys(reader: &mut Reader<'_>, file: &FaultFile, kind: &FaultSyntax, at:
 
 /// Reports empty lists of targets.
 fn check_names(reader: &mut Reader<'_>, file: &FaultFile, kind: Kind<'_>, key: &str) {
-    let named: &[NameList] = match kind {
-        Kind::Hosts(_, hosts) | Kind::DiskFull(hosts) | Kind::FreeDisk(hosts) => std::slice::from_ref(hosts),
-        Kind::Links(_, sides) => &sides.value,
-        Kind::Task(..) | Kind::Registry(_) | Kind::Push(_) => &[],
-    };
-    let named = named.iter().map(|names| (key, names));
-    for (key, names) in named.chain(file.port.iter().map(|port| ("port", port))) {
-        if names.texts().is_empty() {
-            let at = reader.place(names.at(), key);
-            let help = "add an entry to the list, or remove the fault";
-            reader.fail(at, Problem::Contradiction("this list is empty"), help);
-        }
+    let lists = kind.host_lists().iter().filter(|list| list.is_empty()).map(|list| (key, list.at()));
+    let ports = file.port.iter().filter(|ports| ports.texts().is_empty()).map(|ports| ("port", ports.at()));
+    for (key, position) in lists.chain(ports) {
+        let help = "add an entry to the list, or remove the fault";
+        reader.fail(reader.place(position, key), Problem::Contradiction("this list is empty"), help);
     }
+}
+
+/// The task whose host a fault aims at, if it has `host_of`.
+fn aimed_task(
+    reader: &mut Reader<'_>,
+    kind: Kind<'_>,
+    key: &str,
+    names: &PlaceNames,
+) -> Option<(String, Location)> {
+    let mut tasks = kind.host_lists().iter().flat_map(|list| &list.tasks);
+    let first = tasks.next()?;
+    let mut named = kind.host_lists().iter().flat_map(|list| list.names.texts());
+    let is_leader = |name: &&YamlText| names.fault_target(&name.value) == Some(vec![Place::Host(LEADER)]);
+    if let Some(second) = tasks.next().or_else(|| named.find(is_leader)) {
+        let problem = Problem::Contradiction("a fault can have only one `host_of` or `leader`");
+        return reader.reject(&reader.place(second.at, key), problem, "write one entry for each");
+    }
+    reader.given(first, key, |reader, text, at| {
+        super::expectations::task_name(reader, text, at, names)?;
+        Some((text.to_owned(), at.clone()))
+    })
 }
 
 fn host_fault(reader: &mut Reader<'_>, file: &FaultFile, kind: HostKind, hosts: Vec<HostId>) -> Fault {
@@ -270,6 +303,7 @@ fn host_fault(reader: &mut Reader<'_>, file: &FaultFile, kind: HostKind, hosts: 
         HostKind::LoseDisk => Fault::LoseDisk { hosts },
         HostKind::Kill => Fault::Kill { hosts, containers_survive: containers.unwrap_or(false) },
         HostKind::Stop => Fault::Stop { hosts },
+        HostKind::Reboot | HostKind::Shutdown => Fault::Shutdown { hosts, reboots: kind == HostKind::Reboot },
         HostKind::Restart => Fault::Restart { hosts },
         HostKind::Freeze => Fault::Freeze { hosts },
         HostKind::Thaw => Fault::Thaw { hosts },
@@ -386,7 +420,7 @@ fn link_faults(
 /// sides, as in `[all, all]`, mean the links among them.
 fn pairs(
     reader: &mut Reader<'_>,
-    sides: &Spanned<Vec<NameList>>,
+    sides: &Spanned<Vec<FaultTargets>>,
     names: &PlaceNames,
     key: &str,
     only: Option<Place>,
@@ -439,12 +473,12 @@ fn pairs(
 }
 
 /// The places of one side; none for `all`.
-fn side(reader: &mut Reader<'_>, list: &NameList, names: &PlaceNames, key: &str) -> Option<Vec<Place>> {
-    let is_all = matches!(list, TextOrList::Text(text) if text.value == ALL);
+fn side(reader: &mut Reader<'_>, list: &FaultTargets, names: &PlaceNames, key: &str) -> Option<Vec<Place>> {
+    let is_all = matches!(&list.names, TextOrList::Text(text) if text.value == ALL);
     (!is_all).then(|| places(reader, list, names, key))
 }
 
-fn places(reader: &mut Reader<'_>, list: &NameList, names: &PlaceNames, key: &str) -> Vec<Place> {
+fn places(reader: &mut Reader<'_>, list: &FaultTargets, names: &PlaceNames, key: &str) -> Vec<Place> {
     let read = |reader: &mut Reader<'_>, text: &str, at: &Location| {
         let Some(places) = names.fault_target(text) else {
             let problem = Problem::UnknownName { kind: NameKind::Place, name: text.to_owned() };
@@ -456,7 +490,9 @@ fn places(reader: &mut Reader<'_>, list: &NameList, names: &PlaceNames, key: &st
         }
         Some(places)
     };
-    reader.each(list.texts(), key, read).concat()
+    let mut places = reader.each(list.names.texts(), key, read).concat();
+    places.extend(list.tasks.first().map(|_| Place::Host(LEADER)));
+    places
 }
 
 /// The hint for a target that is no host or zone. It may be a typo, several names without brackets, a task or a service.

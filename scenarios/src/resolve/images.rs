@@ -190,9 +190,11 @@ fn apply_keys(
     for (text, key, target) in durations {
         *target = reader.given(text, key, Reader::duration).unwrap_or(*target);
     }
-    for (names, key, target) in
-        [(&file.programs, "programs", &mut profile.programs), (&file.users, "users", &mut profile.users)]
-    {
+    for (names, key, target) in [
+        (&file.programs, "programs", &mut profile.programs),
+        (&file.lacks, "lacks", &mut profile.lacks),
+        (&file.users, "users", &mut profile.users),
+    ] {
         if let Some(names) = names {
             *target = reader.each(names.texts(), key, Reader::text).into_iter().collect();
         }
@@ -211,6 +213,8 @@ fn apply_keys(
     if let Some(file) = &file.logs {
         profile.logs = reader.within("logs", |reader| read_logs(reader, file));
     }
+    // The `server` of a known image is that of its usual program.
+    profile.serves_with_any_command |= file.server.is_some() && file.like.is_none();
     if let Some(file) = &file.server {
         reader.within("server", |reader| server::change(reader, &mut profile.server, file, image, calls));
     }

@@ -178,11 +178,19 @@ impl Reader<'_> {
         self.reject(at, Problem::UnknownName { kind, name: name.to_owned() }, help)
     }
 
-    /// The hosts that one name or a list of names refers to, without duplicates. Names can be hosts, zones or `all`.
+    /// The hosts that one name or a list of names refers to, without duplicates. Names are those of the targets of a fault, except
+    /// for `leader`, which is another host at another time.
     pub(super) fn hosts(&mut self, names: &PlaceNames, wanted: &NameList, key: &str) -> Vec<HostId> {
-        let found = self.each(wanted.texts(), key, |reader, text, at| match text {
-            ALL => Some(names.all().collect()),
-            _ => Some(names.hosts_of(place(names)(reader, text, at)?)),
+        let found = self.each(wanted.texts(), key, |reader, text, at| {
+            let places = match names.fault_target(text) {
+                Some(places) if places.is_empty() => {
+                    let problem = Problem::Refused(format!("the cluster has no {text} at the start"));
+                    return reader.reject(at, problem, "name the hosts, or write `all`");
+                }
+                Some(places) if !places.contains(&Place::Host(LEADER)) => places,
+                Some(_) | None => vec![place(names)(reader, text, at)?],
+            };
+            Some(places.into_iter().flat_map(|place| names.hosts_of(place)).collect::<Vec<_>>())
         });
         let mut seen = std::collections::BTreeSet::new();
         found.into_iter().flatten().filter(|host| seen.insert(*host)).collect()

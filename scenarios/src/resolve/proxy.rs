@@ -1,6 +1,7 @@
 //! `proxy` of an image, and `host` and `path` of the requests that go through one.
 use sim_core::kernel::SimDuration;
 use sim_core::model::TransportProtocol;
+use sim_core::model::setup::by_image::has_image_key;
 use sim_core::model::setup::{FixedRoute, ProxyKind, ProxySetup, RequestUrl};
 use sim_core::proxy::{POLL_MIN, RETRIES_MAX};
 
@@ -137,7 +138,10 @@ pub(super) fn of_source(
 pub(super) fn check_target(reader: &mut Reader<'_>, target: &TrafficTarget, image: Option<&String>) {
     let Some((at, image)) = target.url_at.as_ref().zip(image) else { return };
     let name = sim_core::model::setup::image_name(image);
+    let is_described =
+        has_image_key(image, &mut |key| reader.declared.images.iter().any(|entry| entry.key == key));
     let help = match reader.setup.proxy_of(image) {
+        None if !is_described && (reader.is_known_proxy)(image) => return,
         Some(proxy) if proxy.forwards() => return,
         Some(_) => format!("give the proxy of the image `{name}` a route, such as `to: \"web:80\"`"),
         None => format!(

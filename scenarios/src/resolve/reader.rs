@@ -48,6 +48,8 @@ pub(crate) struct Reader<'a> {
     undefined: SortedSet<String>,
     /// True if a wrong entry may have created services of any name.
     hides_services: bool,
+    /// True for an image that is a proxy unless the file describes it.
+    pub(crate) is_known_proxy: fn(&str) -> bool,
 }
 
 impl<'a> Reader<'a> {
@@ -67,6 +69,7 @@ impl<'a> Reader<'a> {
             blocked_ports: Vec::new(),
             undefined: SortedSet::new(),
             hides_services: false,
+            is_known_proxy: |_| false,
         }
     }
 
@@ -335,6 +338,11 @@ impl<'a> Reader<'a> {
 
     /// A time since the start.
     pub(crate) fn time(&mut self, text: &str, at: &Location) -> Option<SimTime> {
+        if text.starts_with('+') {
+            let help =
+                "only an entry of the timeline can count from the one before: write the time since the start";
+            return self.invalid(text, at, "time", help);
+        }
         Some(SimTime::ZERO + self.duration(text, at)?)
     }
 

@@ -1,12 +1,13 @@
 //! `cluster.settings`: settings of the whole cluster.
 use sim_core::kernel::SimDuration;
 use sim_core::model::HEARTBEAT_EPSILON;
-use sim_core::model::setup::{ImageProfile, ImageStoreKind, PlacementStrategy, Settings, Ties};
+use sim_core::model::setup::{
+    HealthChecks, HostFiles, ImageProfile, ImageStoreKind, PlacementStrategy, Settings, Ties,
+};
 
 use super::reader::{Reader, number, word};
 use crate::error::{Location, Problem, ScenarioError};
 use crate::file::{FromNode, SettingsFile};
-use crate::health_checks::{BY_COMMAND, BY_IMAGE, SETTING};
 use crate::parse;
 use crate::source::SourceText;
 
@@ -16,8 +17,8 @@ pub(crate) struct ResolvedSettings {
     pub(crate) settings: Settings,
     pub(crate) image: ImageProfile,
     pub(crate) tie_seed: u64,
-    pub(crate) evaluates_checks: bool,
-    pub(crate) hosts_have_own_files: bool,
+    pub(crate) health_checks: HealthChecks,
+    pub(crate) host_files: HostFiles,
     pub(crate) fast_forward: Option<bool>,
     pub(crate) networks: super::infrastructure::NetworkSettings,
 }
@@ -28,10 +29,11 @@ const PREFIX: &str = "settings.";
 /// The settings of the file, with those from the command line.
 pub(crate) fn resolve(
     reader: &mut Reader<'_>,
+    defaults: ResolvedSettings,
     file: Option<&SettingsFile>,
     sets: &[(String, String)],
 ) -> ResolvedSettings {
-    let mut resolved = ResolvedSettings::default();
+    let mut resolved = defaults;
     let mut read = |reader: &mut Reader<'_>, file: &SettingsFile| {
         reader.within("cluster/settings", |reader| apply(&mut resolved, reader, file));
     };
@@ -82,15 +84,8 @@ pub(super) fn taken_for_parameter(name: &str) -> Option<String> {
 }
 
 fn apply(resolved: &mut ResolvedSettings, reader: &mut Reader<'_>, file: &SettingsFile) {
-    let ResolvedSettings {
-        settings,
-        image,
-        tie_seed,
-        evaluates_checks,
-        hosts_have_own_files,
-        fast_forward,
-        networks,
-    } = resolved;
+    let ResolvedSettings { settings, image, tie_seed, health_checks, host_files, fast_forward, networks } =
+        resolved;
     networks.read(reader, file);
     let limit = reader.given(&file.call_limit, "call_limit", Reader::positive_duration);
     set(&mut settings.call_limit, limit);
@@ -120,10 +115,16 @@ fn apply(resolved: &mut ResolvedSettings, reader: &mut Reader<'_>, file: &Settin
     let stores = [("containerd", ImageStoreKind::Containerd), ("classic", ImageStoreKind::Classic)];
     let store = reader.given(&file.image_store, "image_store", word("image store", &stores));
     set(&mut settings.image_store, store);
-    let rules = word("rule for health checks", &[(BY_IMAGE, false), (BY_COMMAND, true)]);
-    set(evaluates_checks, reader.given(&file.health_checks, SETTING, rules));
-    let rules = word("rule for the files of the shell", &[("shared", false), ("per-host", true)]);
-    set(hosts_have_own_files, reader.given(&file.shell_files, "shell_files", rules));
+    let rules = word(
+        "rule for health checks",
+        &[("by-command", HealthChecks::ByCommand), ("by-image", HealthChecks::ByImage)],
+    );
+    set(health_checks, reader.given(&file.health_checks, "health_checks", rules));
+    let rules = word(
+        "rule for the files of the shell",
+        &[("per-host", HostFiles::Fresh), ("shared", HostFiles::Shared)],
+    );
+    set(host_files, reader.given(&file.shell_files, "shell_files", rules));
     *fast_forward = reader.given(&file.fast_forward, "fast_forward", Reader::boolean).or(*fast_forward);
     set(&mut settings.scheduler, reader.given(&file.scheduler, "scheduler", scheduler));
     if let Some(list) = &file.persist

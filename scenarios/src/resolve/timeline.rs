@@ -102,6 +102,8 @@ struct Timeline<'a> {
     targets: Vec<TrafficTarget>,
     /// The last time that does not depend on a parameter.
     last_fixed_time: SimTime,
+    /// The time of the entry before, from which `+20s` counts, and whether it depends on a parameter.
+    previous_time: (SimTime, bool),
     /// References to services, checked when all services are known.
     mentioned: Vec<(String, Location)>,
     /// False while an entry with `allow_no_effect` is read.
@@ -145,6 +147,7 @@ pub(crate) fn resolve(
         faults: Budget::new(&limits::FAULTS),
         targets: calls.targets,
         last_fixed_time: SimTime::ZERO,
+        previous_time: (SimTime::ZERO, false),
         mentioned: Vec::new(),
         expects_effect: true,
         stack_files: stack_files::StackFiles::default(),
@@ -356,9 +359,16 @@ impl Timeline<'_> {
     /// anywhere, so that a fault can come before, during or after an update.
     fn time(&mut self, reader: &mut Reader<'_>, at: &YamlText, key: &str) -> SimTime {
         let before = self.last_fixed_time;
-        let Some(time) = reader.given(at, key, Reader::time) else { return before };
+        let read = |reader: &mut Reader<'_>, text: &str, at: &Location| {
+            Some((text.starts_with('+'), reader.duration(text, at)?))
+        };
+        let Some((is_relative, span)) = reader.given(at, key, read) else { return before };
+        let (base, base_may_move) = if is_relative { self.previous_time } else { (SimTime::ZERO, false) };
+        let (time, may_move) = (base + span, base_may_move || at.value.contains("${"));
+        self.previous_time = (time, may_move);
+
         let place = reader.place(at.at, key);
-        if at.value.contains("${") {
+        if may_move {
             self.resolved.times.push((time, place));
             return time;
         }
@@ -395,6 +405,10 @@ impl Timeline<'_> {
             reader.exceed(at, exceeded);
             return None;
         }
+        if let Some((task, at)) = &resolved.task {
+            let name = super::expectations::task_name(reader, task, at, self.names)?;
+            self.mentioned.push((name.service, at.clone()));
+        }
         for fault in &resolved.faults {
             if let Fault::KillTask { task } | Fault::ByHand { task, .. } = fault {
                 let FaultFile { kill_task, stop_task, restart_task, .. } = &file.value;
@@ -414,9 +428,10 @@ impl Timeline<'_> {
         reader.declared.faults.push(DeclaredFault { position: file.at, time, faults, expects_effect });
         if leader::is_target(&resolved.faults) {
             reader.forbid("ip", position(&file.value.ip), "it requires the name of a host", "");
-            let ResolvedFaults { faults, lasts } = resolved;
+            let ResolvedFaults { faults, lasts, task } = resolved;
+            let task = task.map(|(name, _)| name);
             self.resolved.last = self.resolved.last.max(time + lasts.unwrap_or_default());
-            self.resolved.plan.of_leader.push(Outage { at: time, lasts, faults: faults.into() });
+            self.resolved.plan.of_leader.push(Outage { at: time, lasts, faults: faults.into(), task });
             return;
         }
         for fault in resolved.faults {

@@ -13,10 +13,10 @@ use sim_core::record::Recorder;
 use sim_core::traffic::{Counts, Tally};
 
 use super::judge::{Answered, Begun};
-use super::observation::{Check, Observation, combine};
+use super::observation::{Check, Observation, allows_everything, combine};
 use super::text;
 use crate::declared::Reason;
-use crate::expect::latency_key;
+use crate::expect::{DataCondition, latency_key};
 use crate::words::{Words, words};
 use crate::{
     ClusterCondition, CommandOutcome, Expectation, ExpectationSubject, ManagerCondition, NodeCondition,
@@ -197,12 +197,17 @@ fn check_service(
     match condition {
         ServiceCondition::Alive(bounds) => Check::count(*bounds, LIVE_TASKS, alive()),
         ServiceCondition::Data(condition) => {
-            let (holds, seen) = super::data::check(*condition, name, alive() > 0, context.view);
+            let (holds, seen) = super::data::check(condition, name, alive() > 0, context.view);
             let is_unknown = context.view.volumes().state_of(name).is_none();
             let reason = is_unknown
                 .then(|| Reason::new(words!("untested-no-data", name), words!("untested-fix-data")));
-            Check::property(holds, words!("property-data"), || condition.word().to_owned(), seen)
-                .without_evidence(reason)
+            Check::property(
+                holds,
+                words!("property-data"),
+                || text::any_state(condition, DataCondition::word),
+                seen,
+            )
+            .without_evidence(reason)
         }
         ServiceCondition::Objective(objective) => objectives::check(objective, expectation, context),
         ServiceCondition::Running(bounds) => Check::count(*bounds, RUNNING_TASKS, counts().running),
@@ -227,14 +232,17 @@ fn check_service(
         ServiceCondition::Update(state) => {
             let (_, entry) = stored();
             // That no update began can be the point of a test. That none went wrong says nothing then.
-            let needs_update = !matches!(state, None | Some(UpdateState::Updating | UpdateState::Completed));
+            let needs_update = !state
+                .iter()
+                .any(|state| matches!(state, None | Some(UpdateState::Updating | UpdateState::Completed)));
             let reason = (needs_update && entry.update.is_none()).then(|| {
                 Reason::new(
                     words!("untested-no-update", name = &*entry.name),
                     words!("untested-no-update.fix"),
                 )
             });
-            Check::equal("property-update-status", *state, entry.update, text::update)
+            let reason = reason.or_else(|| lists_all(state, UpdateState::ALL.len() + 1));
+            Check::one_of("property-update-status", state, entry.update, text::update)
                 .without_evidence(reason)
         }
     }
@@ -260,9 +268,10 @@ fn check_node(
 ) -> Check {
     match (condition, node) {
         (NodeCondition::Status(wanted), _) => {
-            let reason = (wanted.is_some() && node.is_none())
+            let reason = (!wanted.contains(&None) && node.is_none())
                 .then(|| Reason::new(words!("seen-no-node"), words!("untested-fix-node")));
-            Check::equal("property-status", *wanted, node.map(|(_, entry)| entry.state), text::status)
+            let reason = reason.or_else(|| lists_all(wanted, NODE_STATES_AND_NONE));
+            Check::one_of("property-status", wanted, node.map(|(_, entry)| entry.state), text::status)
                 .without_evidence(reason)
         }
         (NodeCondition::Alive(bounds), _) => {
@@ -270,7 +279,8 @@ fn check_node(
         }
         (_, None) => Check::missing(words!("seen-no-node"), words!("untested-fix-node")),
         (NodeCondition::Availability(wanted), Some((_, entry))) => {
-            Check::equal("property-availability", wanted.name(), entry.availability.name(), pretty)
+            Check::one_of("property-availability", wanted, entry.availability, |state| pretty(state.name()))
+                .without_evidence(lists_all(wanted, AVAILABILITIES))
         }
         (NodeCondition::Running(bounds), Some((_, entry))) => {
             Check::count(*bounds, RUNNING_TASKS, entry.running)
@@ -278,14 +288,26 @@ fn check_node(
         (NodeCondition::Manager(wanted), Some((id, _))) => {
             let status = context.view.manager_status(id);
             let status = status.map(|status| ManagerCondition::of(status.leader, status.reachable));
-            Check::equal("property-manager-status", *wanted, status, text::manager)
+            Check::one_of("property-manager-status", wanted, status, text::manager)
+                .without_evidence(lists_all(wanted, MANAGER_STATES_AND_NONE))
         }
     }
 }
 
+/// How many values the conditions of a node can have.
+const AVAILABILITIES: usize = 3;
+const NODE_STATES_AND_NONE: usize = 5;
+const MANAGER_STATES_AND_NONE: usize = 4;
+
+/// The reason for a list of states that could not have failed, because it has all `possible` ones.
+fn lists_all<T: PartialEq>(wanted: &[T], possible: usize) -> Option<Reason> {
+    let distinct = wanted.iter().enumerate().filter(|(index, state)| !wanted[..*index].contains(state));
+    (distinct.count() == possible).then(allows_everything)
+}
+
 /// The newest task of a replica. Ids are assigned in order of creation.
 fn newest_task(name: &TaskName, context: &ConditionContext<'_>) -> Option<Arc<Task>> {
-    let store = context.view.store()?;
+    let store = context.view.committed_store()?;
     let (id, _) = service(&name.service, context.objects)?;
     let task = match name.replica {
         Replica::Slot(slot) => store.tasks_of_slot(id, sim_core::model::Slot(slot)).last(),
@@ -300,9 +322,9 @@ fn newest_task(name: &TaskName, context: &ConditionContext<'_>) -> Option<Arc<Ta
 fn check_task(condition: &TaskCondition, task: &Task, context: &ConditionContext<'_>) -> Check {
     let say = |state: TaskState| pretty(state.name());
     match condition {
-        TaskCondition::State(wanted) => Check::equal("property-state", *wanted, task.status.state, say),
+        TaskCondition::State(wanted) => Check::one_of("property-state", wanted, task.status.state, say),
         TaskCondition::Desired(wanted) => {
-            Check::equal("property-desired-state", *wanted, task.desired_state, say)
+            Check::one_of("property-desired-state", wanted, task.desired_state, say)
         }
         TaskCondition::Node(hosts) => {
             let node = task.node.and_then(|node| Some((node, context.objects.node(node)?)));

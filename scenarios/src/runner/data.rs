@@ -5,10 +5,10 @@ use sim_core::model::DataState;
 use crate::DataCondition;
 use crate::words::{Words, words};
 
-/// Whether the condition holds for the service with this name, and the state of its data in a word. A service whose tasks
+/// Whether one of the conditions holds for the service with this name, and the state of its data in a word. A service whose tasks
 /// run without any data meets no condition, so that a missing volume does not pass for data that is kept.
 pub(super) fn check(
-    condition: DataCondition,
+    conditions: &[DataCondition],
     service: &str,
     is_alive: bool,
     view: View<'_>,
@@ -16,15 +16,15 @@ pub(super) fn check(
     let Some(state) = view.volumes().state_of(service) else {
         return match is_alive {
             true => (false, words!("seen-no-data")),
-            false => (condition == DataCondition::Kept, words!("seen-no-data-yet")),
+            false => (conditions.contains(&DataCondition::Kept), words!("seen-no-data-yet")),
         };
     };
-    let holds = match condition {
+    let holds = |condition: &DataCondition| match condition {
         DataCondition::Kept => state == DataState::Kept,
         DataCondition::Lost => !matches!(state, DataState::Kept | DataState::Damaged),
         DataCondition::Empty => state == DataState::Empty,
         DataCondition::Older => state == DataState::Older,
         DataCondition::Damaged => state == DataState::Damaged,
     };
-    (holds, state.name().into())
+    (conditions.iter().any(holds), state.name().into())
 }

@@ -18,7 +18,7 @@ use stacks::Client;
 use super::progress::RunState;
 use super::{RunObserver, RunOptions, RunOutcome};
 use crate::cluster::Cluster;
-use crate::fault_plan::takes_scripts;
+use crate::fault_plan::{FaultPlan, takes_scripts};
 use crate::lab::{AppliedAction, Player, Wording};
 use crate::{Scenario, edit, known_images};
 
@@ -69,7 +69,9 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
     /// Plays one more script, and returns its lines. `None` if the scenario has to be read again with it, because it is
     /// not the last one or may change a known image.
     pub fn play(&mut self, at: SimTime, script: &str, client: &Client<'_>) -> Option<Vec<Exchange>> {
-        if !takes_scripts(&self.read.setup) || at < self.player.last_script().0 {
+        let mut aimed = FaultPlan::of(&self.read.setup).into_iter().flat_map(|plan| &plan.of_leader);
+        let may_move_a_target = aimed.any(|outage| outage.at >= at);
+        if !takes_scripts(&self.read.setup) || may_move_a_target || at < self.player.last_script().0 {
             return None;
         }
         let mut script = script.to_owned();

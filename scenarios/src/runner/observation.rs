@@ -127,6 +127,21 @@ impl Check {
         Check::property(wanted == seen, words!(name), || say(wanted), say(seen))
     }
 
+    /// Like [`Check::equal`], for a value that may be any of several.
+    pub(super) fn one_of<T: PartialEq + Copy, W: Into<String>>(
+        name: &'static str,
+        wanted: &[T],
+        seen: T,
+        say: impl Fn(T) -> W,
+    ) -> Self {
+        Check::property(
+            wanted.contains(&seen),
+            words!(name),
+            || text::any_state(wanted, &say),
+            say(seen).into(),
+        )
+    }
+
     /// Compares a count of things. `noun` is the key of their name.
     pub(super) fn count(bounds: Bounds, noun: &'static str, count: u64) -> Self {
         let mismatch = (!bounds.contain(count))

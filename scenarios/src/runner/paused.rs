@@ -9,7 +9,7 @@ use super::progress::{JudgingWatcher, RunState};
 use super::{RunObserver, RunOptions, RunOutcome};
 use crate::Scenario;
 use crate::cluster::{Harness, Trial};
-use crate::fault_plan::takes_scripts;
+use crate::fault_plan::has_fixed_timeline;
 
 /// An unfinished run of a scenario, with the state of its expectations.
 pub struct PausedRun {
@@ -31,7 +31,7 @@ pub enum AddedEntry {
 /// beforehand from the whole timeline, failures are drawn for each seed, and fast-forward needs to know the next entry. The process of a controller cannot be forked.
 #[must_use]
 pub fn can_fork(scenario: &Scenario) -> bool {
-    takes_scripts(&scenario.setup) && scenario.setup.shell.is_none() && scenario.controllers.is_empty()
+    has_fixed_timeline(&scenario.setup) && scenario.controllers.is_empty()
 }
 
 impl PausedRun {

@@ -7,8 +7,8 @@ use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::Names;
 use sim_core::model::{FailureCause, HostId, NodeState, UpdateState};
 
-use crate::expect::latency_key;
 use crate::expect::objective::ANY_SHARE;
+use crate::expect::{DataCondition, latency_key};
 use crate::words::{Words, words};
 use crate::{
     Bounds, ClusterCondition, CommandOutcome, ContainerCount, Expectation, ExpectationSubject,
@@ -118,26 +118,28 @@ fn service_condition(condition: &ServiceCondition) -> Words {
         ServiceCondition::Pending(bounds) => keyed("pending", range(*bounds)),
         ServiceCondition::Tasks(bounds) => keyed("tasks", range(*bounds)),
         ServiceCondition::Alive(bounds) => keyed("alive", range(*bounds)),
-        ServiceCondition::Data(condition) => keyed("data", condition.word()),
+        ServiceCondition::Data(condition) => keyed("data", any_state(condition, DataCondition::word)),
         ServiceCondition::Objective(objective) => keyed(objective.key(), objective_range(objective)),
-        ServiceCondition::Update(state) => keyed("update", update(*state)),
+        ServiceCondition::Update(state) => keyed("update", any_state(state, update)),
     }
 }
 
 fn node_condition(condition: &NodeCondition) -> Words {
     match condition {
         NodeCondition::Alive(bounds) => keyed("alive", range(*bounds)),
-        NodeCondition::Status(state) => keyed("status", status(*state)),
-        NodeCondition::Availability(availability) => keyed("availability", pretty(availability.name())),
-        NodeCondition::Manager(status) => keyed("manager", manager(*status)),
+        NodeCondition::Status(state) => keyed("status", any_state(state, status)),
+        NodeCondition::Availability(availability) => {
+            keyed("availability", any_state(availability, |state| pretty(state.name())))
+        }
+        NodeCondition::Manager(status) => keyed("manager", any_state(status, manager)),
         NodeCondition::Running(bounds) => keyed("running", range(*bounds)),
     }
 }
 
 fn task_condition(condition: &TaskCondition, names: &Names) -> Words {
     match condition {
-        TaskCondition::State(state) => keyed("state", pretty(state.name())),
-        TaskCondition::Desired(state) => keyed("desired", pretty(state.name())),
+        TaskCondition::State(state) => keyed("state", any_state(state, |state| pretty(state.name()))),
+        TaskCondition::Desired(state) => keyed("desired", any_state(state, |state| pretty(state.name()))),
         TaskCondition::Node(hosts) => keyed("node", any_of(hosts, names)),
         TaskCondition::Error(part) => words!("expect-error-with", part = format!("{part:?}")),
     }
@@ -225,6 +227,11 @@ pub(super) fn status(state: Option<NodeState>) -> String {
 
 pub(super) fn any_of(hosts: &[HostId], names: &Names) -> Words {
     chain("list-or", hosts.iter().map(|host| names.host(*host).to_owned()))
+}
+
+/// `Leader or Reachable`.
+pub(super) fn any_state<T: Copy, W: Into<String>>(states: &[T], say: impl Fn(T) -> W) -> Words {
+    chain("list-or", states.iter().map(|state| say(*state).into()))
 }
 
 /// Parts with the same conjunction between all of them.

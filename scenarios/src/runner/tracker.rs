@@ -180,7 +180,8 @@ impl Tracker {
     }
 
     /// Decides the expectation at the end of the run. If it is still open and not about the end, it is "not reached". So is
-    /// an expectation about an unfinished command or about the whole run, if the run was cut short.
+    /// an expectation about an unfinished command or about the whole run, if the run was cut short. An objective is a share of
+    /// whatever time has passed, so it is judged wherever the run ends.
     pub(super) fn run_over(&mut self, until: SimTime, is_cut_short: bool, context: &ConditionContext<'_>) {
         if !self.is_open() {
             return;
@@ -190,7 +191,7 @@ impl Tracker {
         self.last = Some(Sample::new(until, observation, None));
         let is_command = matches!(self.subject(), ExpectationSubject::Command { .. });
         let is_due = match self.expectation.when {
-            When::AtEnd => !is_cut_short || is_command,
+            When::AtEnd => !is_cut_short || is_command || self.expectation.has_only_objectives(),
             When::Over(_, last) => last <= until,
             When::At(_)
             | When::By(_)

@@ -1,5 +1,5 @@
-//! Controllers that have no program, and interrupts that have hit no request.
-use reports::analysis::controllers::{ControllerLog, Tick};
+//! Controllers that have no program or always fail, and interrupts that have hit no request.
+use reports::analysis::controllers::{ControllerLog, Tick, TickEnd};
 use reports::analysis::untested::UntestedKind;
 
 use crate::controllers::{DeclaredController, DeclaredInterrupt};
@@ -16,6 +16,11 @@ pub(crate) fn gaps(controllers: &[DeclaredController], logs: &[ControllerLog]) -
             gaps.push(reason.about(UntestedKind::Controller, name, controller.at.line));
             continue;
         };
+        if let Some(code) = code_of_constant_failure(log) {
+            let problem = words!("untested-controller-fails", name, code = code.to_string());
+            let reason = Reason::new(problem, words!("untested-controller-fails.fix"));
+            gaps.push(reason.about(UntestedKind::Controller, name, controller.at.line));
+        }
         for interrupt in &controller.interrupts {
             if interrupt.expects_effect && !has_hit(interrupt, log) {
                 let problem = words!("untested-interrupt", name, at = interrupt.tick);
@@ -25,6 +30,13 @@ pub(crate) fn gaps(controllers: &[DeclaredController], logs: &[ControllerLog]) -
         }
     }
     gaps
+}
+
+/// The first exit code of a controller, if it has ended every tick with an error.
+fn code_of_constant_failure(log: &ControllerLog) -> Option<i32> {
+    let code = |tick: &Tick| if let TickEnd::Exited { code, .. } = tick.end { Some(code) } else { None };
+    let codes: Vec<i32> = log.ticks.iter().filter_map(code).collect();
+    codes.first().copied().filter(|_| !codes.contains(&0))
 }
 
 fn has_hit(interrupt: &DeclaredInterrupt, log: &ControllerLog) -> bool {

@@ -21,7 +21,8 @@ use crate::words::{Words, words};
 enum Outcome<'a> {
     #[default]
     NotApplied,
-    NoLeader,
+    /// There was no leader, or no host of the task, at this time.
+    NoTarget(SimTime),
     WithoutEffect(&'a AppliedFault),
     Effective,
 }
@@ -52,9 +53,11 @@ impl<'a> Applied<'a> {
             };
             *outcome = match (index.map(|index| candidates.remove(index)), *outcome) {
                 (Some(applied), _) if has_effect(applied, run) => Outcome::Effective,
-                (Some(applied), Outcome::NotApplied | Outcome::NoLeader) => Outcome::WithoutEffect(applied),
+                (Some(applied), Outcome::NotApplied | Outcome::NoTarget(_)) => {
+                    Outcome::WithoutEffect(applied)
+                }
                 (None, Outcome::NotApplied) if is_of_leader && time <= run.simulation.now() => {
-                    Outcome::NoLeader
+                    Outcome::NoTarget(time)
                 }
                 (_, unchanged) => unchanged,
             };
@@ -87,7 +90,10 @@ pub(super) fn gaps(run: &Finished<'_>) -> Vec<Gap> {
                 Reason::new(words!("untested-process"), words!("untested-process.fix"))
             }
             Outcome::NotApplied | Outcome::Effective => continue,
-            Outcome::NoLeader => {
+            Outcome::NoTarget(time) if let Some(task) = aimed_task(time, run) => {
+                without_effect(words!("untested-no-host", task), words!("untested-no-host.fix"))
+            }
+            Outcome::NoTarget(_) => {
                 without_effect(words!("untested-no-leader"), words!("untested-no-leader.fix"))
             }
             Outcome::WithoutEffect(fault) => reason(fault, run),
@@ -161,4 +167,10 @@ fn of_registry(registry: &str, is_repair: bool, run: &Finished<'_>) -> Reason {
     }
     let registries = suggest::listed(&Vec::from_iter(used));
     without_effect(words!("untested-registry", registry), words!("untested-registry.fix", registries))
+}
+
+/// The task at whose host a fault of this time aims.
+fn aimed_task<'a>(time: SimTime, run: &Finished<'a>) -> Option<&'a str> {
+    let mut outages = FaultPlan::of(&run.scenario.setup)?.of_leader.iter();
+    outages.find(|outage| outage.at == time)?.task.as_deref()
 }

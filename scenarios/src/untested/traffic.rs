@@ -1,15 +1,18 @@
 //! Traffic sources that sent nothing, reached another service, missed failures, or ended before their load curve did.
+use reports::analysis::sites::SiteList;
 use reports::analysis::untested::UntestedKind;
 use reports::wording::time::time_as_written;
 use sim_core::View;
 use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::ObjectId;
+use sim_core::model::ServiceSpec;
 use sim_core::model::setup::{Origin, Traffic};
 use sim_core::traffic::Tally;
 
 use super::Finished;
 use crate::declared::{DeclaredTraffic, Gap, Reason};
+use crate::specs::services_of;
 use crate::words::{Words, words};
 
 pub(super) fn gaps(run: &Finished<'_>) -> Vec<Gap> {
@@ -76,6 +79,12 @@ pub(crate) fn other_service(
     if targets.any(|(_, service)| view.setup().proxy_of(&service.image).is_some()) {
         return None;
     }
+    // An update may have replaced the proxy by an image that is none.
+    let is_proxy = |spec: &ServiceSpec| view.setup().proxy_of(&spec.task.container.image).is_some();
+    if services_of(view.setup()).iter().any(|spec| spec.annotations.name == source.service && is_proxy(spec))
+    {
+        return None;
+    }
     let service = &*source.service;
     let problem = words!(
         "untested-other-service",
@@ -94,6 +103,13 @@ pub(crate) fn own_answers(
     objects: &ObjectIndex,
     view: View<'_>,
 ) -> Option<Reason> {
+    // A site of the proxy itself, such as its dashboard, is meant to be answered by it.
+    let sites = SiteList::of(view.setup()).map_or(&[][..], |list| &list.sites);
+    let host = view.setup().urls.get(&source.name).map(|url| &url.host);
+    if sites.iter().any(|site| site.service == source.service && Some(&site.name) == host) {
+        return None;
+    }
+
     let is_proxy = |image: &str| view.setup().proxy_of(image).is_some();
     let mut answering =
         tally.answered_by().filter_map(|(task, _)| objects.service(objects.task(task)?.service?));

@@ -35,5 +35,5 @@ pub use self::search::{Found, Level, Report, coverage, noun, search, simpler};
 pub use self::step::{Bounds, Step, exact_seconds};
 pub use self::survival::{JITTER, Need, STEADY_TIME, Survival};
 pub use self::tally::{Exercised, Tally};
-pub use self::untested::{overlooks_zones, untested};
+pub use self::untested::{is_vacuous, untested};
 pub use self::window::Window;

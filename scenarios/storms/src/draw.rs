@@ -56,6 +56,7 @@ impl StormPlan {
             has_application: false,
             host_entries: None,
             rest: SimDuration::ZERO,
+            update_delay: SimDuration::ZERO,
             cut_short: None,
         };
         let mut membership = Stream::named(seed, "storm/membership");

@@ -93,13 +93,13 @@ impl StormPlan {
             hosts.iter().map(String::as_str).filter(|host| host.starts_with("manager")).collect();
         self.write_returns(text)?;
         let rested = self.healed + self.rest;
-        let end = millis(rested + CONVERGENCE_BOUND);
+        let end = millis(rested + self.update_delay + CONVERGENCE_BOUND);
         let replicas = self.replicas;
         let last = millis(rested + LAST_COMMAND);
         // All slots at once: one by one, it could take a minute.
         let line = format!("service update --force --update-parallelism 0 --replicas {replicas} web");
         writeln!(text, "  - {{ at: {last}, id: last, on: {}, docker: \"{line}\" }}", self.anchor)?;
-        let late = millis(rested + CONVERGENCE_BOUND.saturating_sub(LAST_REQUESTS));
+        let late = millis(rested + self.update_delay + CONVERGENCE_BOUND.saturating_sub(LAST_REQUESTS));
         let lasts = millis(SimTime::ZERO + LAST_REQUESTS);
         let after = format!("name: after, to: \"web:8080\", through: all, rate: 20/s, for: {lasts}");
         writeln!(text, "  - {{ at: {late}, traffic: {{ {after} }} }}")?;

@@ -194,7 +194,9 @@ fn observe(plan: &StormPlan, sabotage: Sabotage, is_enough: impl Fn(&Violation) 
     let outcome = running.finish();
     let observed = judge(plan, &outcome, &observer);
     let delay = observer.delay(plan.leader_needed()).filter(|_| !observed.findings.is_empty());
-    let Some((delay, rested)) = delay.zip(plan.with_rest()) else { return observed };
+    let Some((delay, rested)) = delay.and_then(|delay| Some((delay, plan.with_rest(delay)?))) else {
+        return observed;
+    };
     let mut observed = observe(&rested, sabotage, is_enough);
     observed.excuses.insert(delay);
     observed

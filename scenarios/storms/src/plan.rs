@@ -2,6 +2,7 @@
 use sim_core::kernel::{SimDuration, SimTime};
 
 use super::around::PlannedStep;
+use crate::Excuse;
 
 /// The time within which a repaired cluster must be healthy, if it has a leader after 40 s.
 ///
@@ -62,6 +63,8 @@ pub struct StormPlan {
     pub(super) host_entries: Option<Vec<String>>,
     /// How long the repaired cluster is left alone before the final commands.
     pub(super) rest: SimDuration,
+    /// How much longer than usual the final update may take.
+    pub(super) update_delay: SimDuration,
     /// The end of a reduced storm, after its failure. It has no expectations.
     pub(super) cut_short: Option<SimTime>,
 }
@@ -89,8 +92,10 @@ impl StormPlan {
     }
 
     /// A copy of this storm with more time for an election. None if it had that time already.
-    pub(super) fn with_rest(&self) -> Option<StormPlan> {
-        self.rest.is_zero().then(|| StormPlan { rest: LONG_ELECTION, ..self.clone() })
+    pub(super) fn with_rest(&self, excuse: Excuse) -> Option<StormPlan> {
+        // An update waits for a minute if the report that its old task has ended was lost, however long ago.
+        let update_delay = SimDuration::from_secs(if excuse == Excuse::LostReports { 60 } else { 0 });
+        self.rest.is_zero().then(|| StormPlan { rest: LONG_ELECTION, update_delay, ..self.clone() })
     }
 
     /// All hosts by name, managers first.

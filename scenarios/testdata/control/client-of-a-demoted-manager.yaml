@@ -1,7 +1,7 @@
 # A client that waits for tasks polls its own engine, and ends with it (spec control-plane 3.6, 8.6).
 name: client-of-a-demoted-manager
 about: Three clients each wait for a slow update. One of their managers is demoted, one is cut off, and one keeps working.
-cluster: { managers: 5, workers: 1 }
+cluster: { managers: 5, workers: 1, settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "service create --detach --name web --replicas 6 --update-delay 10s nginx:1" }
   - { at: 30s, id: demoted, on: manager-2, docker: "service update --image nginx:2 web" }

@@ -8,7 +8,7 @@ timeline:
   - { at: 0s, id: drain, docker: "node update --availability drain ubuntu" }
   - { at: 1s, id: drain-one, docker: "node update --availability drain ubuntu-2#1" }
   - { at: 2s, docker: "service create --detach --name web --replicas 3 --constraint node.hostname==ubuntu nginx" }
-  - { at: 3s, docker: "service create --detach --name db --constraint engine.labels.rack==r1 postgres" }
+  - { at: 3s, docker: "service create --detach --name db --constraint engine.labels.rack==r1 shop/db" }
   - { at: 4s, docker: "service create --detach --name agent --mode global nginx" }
   - { at: 20s, fault: { crash: ubuntu-3 } }
 until: 50s

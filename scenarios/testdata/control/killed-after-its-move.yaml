@@ -3,6 +3,7 @@ about: A fault that names a slot hits its running task, not the one that was los
 cluster:
   managers: [ { name: m1, availability: drain } ]
   workers: [ w1, w2 ]
+  settings: { ties: by-id }
 timeline:
   - { at: 0s, docker: "service create --detach --name web nginx" }
   - { at: 5s, fault: { crash: w1 } }

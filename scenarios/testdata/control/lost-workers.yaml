@@ -2,7 +2,7 @@
 # a minute comes back and stops its replaced task.
 name: lost-workers
 seed: 1
-cluster: { managers: [ { name: m1, availability: drain } ], workers: [ w1, w2, w3 ] }
+cluster: { managers: [ { name: m1, availability: drain } ], workers: [ w1, w2, w3 ], settings: { ties: by-id } }
 timeline:
   - { at: 1s, docker: "service create --name web --replicas 3 nginx" }
   - { at: 60s, fault: { crash: w1 } }

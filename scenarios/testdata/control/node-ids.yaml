@@ -9,7 +9,7 @@ timeline:
   - at: 0s
     docker: stack deploy -c - shop
     input: |
-      services: { db: { image: postgres, deploy: { placement: { constraints: ["node.id == w1#1"] } } } }
+      services: { db: { image: shop/db, deploy: { placement: { constraints: ["node.id == w1#1"] } } } }
   - { at: 10s, docker: "service update -d --constraint-rm 'node.id == w1#1' --constraint-add node.id==w2#1 shop_db" }
   - { at: 20s, id: tasks, docker: "stack ps --filter node=w1#1 shop" }
   - { at: 20s, id: of-service, docker: "service ps --filter node=w2#1 old" }

@@ -1,6 +1,6 @@
 name: slow-to-listen
 about: Without a health check, an update goes on before the new program listens, and the service is down.
-cluster: { managers: [m1], workers: [w1] }
+cluster: { managers: [m1], workers: [w1], settings: { ties: by-id } }
 images:
   app: { server: { listens_after: 20s } }
   hanging: { server: { hangs_after: 140s } }

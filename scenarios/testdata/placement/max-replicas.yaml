@@ -1,6 +1,6 @@
 # --replicas-max-per-node on create, then another limit, then none.
 name: max-replicas
-cluster: { managers: 1, workers: 1 }
+cluster: { managers: 1, workers: 1, settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "service create --detach --name web --replicas 5 --replicas-max-per-node 1 nginx" }
   - { at: 10s, docker: "service update --detach --replicas-max-per-node 2 web" }

@@ -1,7 +1,7 @@
 # --publish mode=host with both protocols, and --mode global. PORT-044, PORT-045: a port of a node is used by one
 # task, and is free when that task has ended.
 name: ports-and-modes
-cluster: { managers: 1, workers: 2 }
+cluster: { managers: 1, workers: 2, settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "service create --detach --name edge --mode global --publish mode=host,published=53,target=53,protocol=udp nginx" }
   - { at: 1s, docker: "service create --detach --name tcp --replicas 3 --publish mode=host,published=53,target=53 nginx" }

@@ -3,6 +3,7 @@ name: reservations
 cluster:
   managers: [ { name: m1, availability: drain } ]
   workers: [ { name: w1, cpus: 4, memory: 4g } ]
+  settings: { ties: by-id }
 timeline:
   - { at: 0s, docker: "service create --detach --name cpu --replicas 4 --reserve-cpu 1.5 nginx" }
   - { at: 10s, docker: "service create --detach --name memory --replicas 4 --reserve-memory 1536m nginx" }

@@ -1,7 +1,7 @@
 # Every time form, with a condition that holds and one that fails.
 name: forms
 seed: 1
-cluster: { managers: 3, workers: 2 }
+cluster: { managers: 3, workers: 2, settings: { ties: by-id } }
 images:
   crasher: { exit: { code: 1, after: 1s } }
 timeline:

@@ -1,6 +1,6 @@
 name: cut-off-from-managers
 about: Only the managers cannot reach a worker. It is Down and its task is replaced, but the old task keeps getting requests from all nodes (NET-120).
-cluster: { managers: [{ name: n1, availability: drain }], workers: [n2, n3] }
+cluster: { managers: [{ name: n1, availability: drain }], workers: [n2, n3], settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "service create --name web --replicas 2 --publish 8080:80 nginx" }
   - { at: 10s, fault: { block: [n1, n3], port: 2377 } }

@@ -1,6 +1,6 @@
 name: datagrams
 about: Datagrams are lost where connections would only be delayed, and a client port stays with its backend until the receiving node removes that.
-cluster: { managers: [n1], workers: [n2, n3] }
+cluster: { managers: [n1], workers: [n2, n3], settings: { ties: by-id } }
 images:
   dns: { stop: 200ms, server: { ports: [53/udp], takes: 50ms } }
   front: { server: { calls: [{ to: "dns:53/udp", timeout: 1s, retries: 1 }] } }

@@ -1,6 +1,6 @@
 name: farewell
 about: A stopped task loses no requests as long as others are left. After a scale to zero, requests are refused and the port closes (NET-107 to NET-111).
-cluster: { managers: [n1], workers: [n2, n3] }
+cluster: { managers: [n1], workers: [n2, n3], settings: { ties: by-id } }
 images: { app: { server: { takes: 300ms } } }
 timeline:
   - { at: 0s, docker: "service create --name web --replicas 3 --publish 8080:80 app" }

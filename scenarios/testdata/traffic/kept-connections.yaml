@@ -1,6 +1,6 @@
 name: kept-connections
 about: New replicas get no requests from clients that keep their connections. A connection only breaks when its task ends (NET-110).
-cluster: { managers: [n1], workers: [n2, n3] }
+cluster: { managers: [n1], workers: [n2, n3], settings: { ties: by-id } }
 images: { app: { server: { takes: { uniform: [100ms, 300ms] } } } }
 timeline:
   - { at: 0s, docker: "service create --name web --replicas 2 --publish 8080:80 app" }

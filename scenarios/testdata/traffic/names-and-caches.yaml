@@ -1,6 +1,6 @@
 name: names-and-caches
 about: The virtual address hides the replacement of a task. A client that caches addresses from DNS round robin uses old ones for minutes.
-cluster: { managers: [n1], workers: [n2, n3] }
+cluster: { managers: [n1], workers: [n2, n3], settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: ["network create -d overlay back", "service create --name a --network back --replicas 3 app", "service create --name b --network back --endpoint-mode dnsrr --replicas 3 app", "service create --name web --network back --constraint node.hostname==n1 nginx"] }
   - { at: 10s, traffic: { name: a-each, to: "a:80", from: web, rate: 30/s, for: 80s } }

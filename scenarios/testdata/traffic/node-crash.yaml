@@ -1,6 +1,6 @@
 name: node-crash
 about: A share of new connections times out until gossip drops the node. Clients of the node itself get no answer (NET-114).
-cluster: { managers: [n1], workers: [n2, n3, n4, n5] }
+cluster: { managers: [n1], workers: [n2, n3, n4, n5], settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "service create --name web --replicas 5 --publish 8080:80 nginx" }
   - { at: 10s, traffic: { name: users, to: "web:8080", through: [n1, n2], rate: 50/s, for: 50s } }

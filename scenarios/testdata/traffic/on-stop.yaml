@@ -1,6 +1,6 @@
 # Updates under kept connections with slow requests. Only a program that finishes them and closes loses none.
 name: on-stop
-cluster: { managers: 1, workers: 2 }
+cluster: { managers: 1, workers: 2, settings: { ties: by-id } }
 images:
   finishes: { on_stop: finish, server: { takes: 3s } }
   "finishes:old": { stop: 4s, server: { takes: 3s } }

@@ -1,6 +1,6 @@
 name: overload
 about: A program that handles two requests at a time and queues one is overloaded. It is slow at first, and only listens one second after RUNNING.
-cluster: { managers: [n1], workers: [n2] }
+cluster: { managers: [n1], workers: [n2], settings: { ties: by-id } }
 images:
   small: { server: { takes: 100ms, at_once: 2, queue: 1, listens_after: 1s } }
   warm: { server: { takes: 10ms, slow_start: { times: 10, for: 5s } } }

@@ -1,6 +1,6 @@
 name: port-change
 about: During an update to another published port, the old port only leads to old tasks and the new port only to new tasks (NET-137).
-cluster: { managers: [n1], workers: [n2] }
+cluster: { managers: [n1], workers: [n2], settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "service create --name web --replicas 2 --update-delay 10s --publish 8080:80 nginx" }
   - { at: 10s, docker: "service update --publish-rm 8080:80 --publish-add 9090:80 web" }

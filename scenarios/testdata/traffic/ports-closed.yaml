@@ -1,6 +1,6 @@
 name: ports-closed
 about: With port 4789 blocked, load balancers are correct but packets are lost. With port 2377 blocked for a while, users notice nothing.
-cluster: { managers: [n1], workers: [n2, n3] }
+cluster: { managers: [n1], workers: [n2, n3], settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "service create --name web --replicas 3 --publish 8080:80 nginx" }
   - { at: 10s, traffic: { name: at-n1, to: "web:8080", through: n1, rate: 30/s, for: 60s } }

@@ -1,6 +1,6 @@
 # The only replica stops. One address gets six refusals at once and then one per second; its other requests hang.
 name: refusal-rate
-cluster: { managers: [m1], workers: [w1] }
+cluster: { managers: [m1], workers: [w1], settings: { ties: by-id } }
 timeline:
   - at: 0s
     docker:

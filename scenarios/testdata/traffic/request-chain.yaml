@@ -1,6 +1,6 @@
 name: request-chain
 about: web calls api, api calls db. A failure at the end of the chain fails the first request, and the report shows the reason.
-cluster: { managers: [n1], workers: [n2, n3] }
+cluster: { managers: [n1], workers: [n2, n3], settings: { ties: by-id } }
 images:
   web: { server: { takes: 2ms, calls: ["api:80"] } }
   api: { server: { takes: 3ms, calls: [{ to: "tasks.db:5432", timeout: 1s }] } }

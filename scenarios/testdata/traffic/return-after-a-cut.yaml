@@ -1,6 +1,6 @@
 name: return-after-a-cut
 about: After a cut of 70 s, a node announces its backend again before its agent stops the replaced task (NET-119).
-cluster: { managers: [{ name: n1, availability: drain }], workers: [n2, n3, n4, n5] }
+cluster: { managers: [{ name: n1, availability: drain }], workers: [n2, n3, n4, n5], settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "service create --name web --replicas 4 --publish 8080:80 nginx" }
   - { at: 20s, fault: { cut: [n5, all], for: 70s } }

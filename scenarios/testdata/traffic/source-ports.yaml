@@ -1,6 +1,6 @@
 # Reused source ports stay with their backend, so they do not reach new replicas until it is disabled.
 name: source-ports
-cluster: { managers: [m1], workers: [w1, w2] }
+cluster: { managers: [m1], workers: [w1, w2], settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "service create --name web -p 80:80 web" }
   - { at: 10s, traffic: { name: reused, to: "web:80", through: [m1], rate: 10/s, for: 40s, source_ports: 10 } }

@@ -1,6 +1,6 @@
 name: update-of-one
 about: With stop-first, a single replica is missing until its successor runs; with start-first, it never is (NET-141, NET-142).
-cluster: { managers: [n1], workers: [n2, n3] }
+cluster: { managers: [n1], workers: [n2, n3], settings: { ties: by-id } }
 images: { app: { server: { takes: 20ms } } }
 timeline:
   - { at: 0s, docker: "service create --name a --publish 8080:80 app" }

@@ -1,6 +1,6 @@
 name: without-managers
 about: Without managers, the routing mesh still drops a dead container, but it is not replaced (NET-121).
-cluster: { managers: [n1], workers: [n2, n3, n4] }
+cluster: { managers: [n1], workers: [n2, n3, n4], settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "service create --name web --replicas 3 --constraint node.role==worker --publish 8080:80 nginx" }
   - { at: 10s, traffic: { name: users, to: "web:8080", through: [n2, n3], rate: 30/s, for: 50s } }

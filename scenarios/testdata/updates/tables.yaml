@@ -1,7 +1,7 @@
 # Docker's output about a service during an update, a pause, a rollback and a job.
 name: tables
 seed: 5
-cluster: { managers: [ { name: m1, availability: drain } ], workers: 2 }
+cluster: { managers: [ { name: m1, availability: drain } ], workers: 2, settings: { ties: by-id } }
 images:
   "web:bad": { exit: { code: 1, after: 1s } }
   batch: { exit: { code: 0, after: 5s } }

@@ -89,21 +89,21 @@ fn decisions_and_errors_give_the_reasons_of_the_policy() -> Played {
     let tasks = ["web.1", "web.2", "web.3", "agent.worker-1", "agent.small"];
     let explanations: Result<String, _> = tasks.iter().map(|task| swarm.explain(task)).collect();
     expect![[r#"
-        web.1 at 0.052435844s
-          > manager-1  repeated failures: 0, tasks of the service: 0, all tasks: 0
-            worker-1   repeated failures: 0, tasks of the service: 0, all tasks: 0
-            small      rejected by the resources filter: needs 1 GiB, 1 MiB free of 1 MiB
-          goes to manager-1: a tie with worker-1
-        web.2 at 0.052435844s
-          > worker-1   repeated failures: 0, tasks of the service: 0, all tasks: 0
-            manager-1  rejected by the policy: it has a task
-            small      rejected by the resources filter: needs 1 GiB, 1 MiB free of 1 MiB
-          goes to worker-1: no other node passes the filters
-        web.3 at 5.730837779s
+        web.1 at 5.730837779s
             manager-1  rejected by the policy: it has a task
             worker-1   rejected by the policy: it has a task
             small      rejected by the resources filter: needs 1 GiB, 1 MiB free of 1 MiB
           waits: no suitable node (insufficient resources on 1 node; policy rejects 2 nodes: it has a task)
+        web.2 at 0.052435844s
+          > manager-1  repeated failures: 0, tasks of the service: 0, all tasks: 0
+            worker-1   repeated failures: 0, tasks of the service: 0, all tasks: 0
+            small      rejected by the resources filter: needs 1 GiB, 1 MiB free of 1 MiB
+          goes to manager-1: a tie with worker-1
+        web.3 at 0.052435844s
+          > worker-1   repeated failures: 0, tasks of the service: 0, all tasks: 0
+            manager-1  rejected by the policy: it has a task
+            small      rejected by the resources filter: needs 1 GiB, 1 MiB free of 1 MiB
+          goes to worker-1: no other node passes the filters
         agent.worker-1 at 5.730837779s
             worker-1  rejected by the policy: it has a task
           waits: policy rejects 1 node: it has a task
@@ -113,8 +113,8 @@ fn decisions_and_errors_give_the_reasons_of_the_policy() -> Played {
     "#]]
     .assert_eq(&explanations?);
     let error = "no suitable node (insufficient resources on 1 node; policy rejects 2 nodes: it has a task)";
-    assert_eq!(swarm.tasks("web")[2].error, error);
-    assert!(swarm.try_why("web.3")?.to_string().contains(error));
+    assert_eq!(swarm.tasks("web")[0].error, error);
+    assert!(swarm.try_why("web.1")?.to_string().contains(error));
     Ok(())
 }
 
@@ -149,7 +149,7 @@ fn the_explanation_names_the_key_that_decided() -> Played {
     swarm.run_for(secs(5));
     let explanation = swarm.explain("web.3")?;
     assert!(
-        explanation.ends_with("manager-1: it ranks above worker-1 by tasks (2 against 0)\n"),
+        explanation.ends_with("worker-1: it ranks above manager-1 by tasks (2 against 0)\n"),
         "{explanation}"
     );
     Ok(())

@@ -30,7 +30,7 @@ fn an_unknown_name_is_an_error_that_suggests_the_known_one() {
 }
 
 #[test]
-fn known_names_get_answers_while_a_manager_runs() -> Played {
+fn known_names_get_answers_also_without_a_manager() -> Played {
     let mut swarm = shop(Cluster::builder());
     assert_eq!(swarm.try_service("web")?.running(), 2);
     assert_eq!((swarm.tasks("web").len(), swarm.backends("worker-1", 8080).len()), (2, 2));
@@ -39,9 +39,10 @@ fn known_names_get_answers_while_a_manager_runs() -> Played {
     swarm.kill_task("web.1");
     swarm.run_for(secs(1));
     assert_eq!(swarm.service("web").running(), 1);
+    let committed = swarm.tasks("web").len();
     swarm.crash("manager-1");
-    assert_eq!(swarm.tasks("web"), []);
-    assert_eq!(swarm.node("worker-1"), None);
+    assert_eq!(swarm.tasks("web").len(), committed);
+    assert_eq!(swarm.node("worker-1"), Some(NodeState::Ready));
     assert_eq!(swarm.explain("web.2"), Err(QueryError::NoDecision("web.2".to_owned())));
     Ok(())
 }

@@ -13,6 +13,7 @@ services:
     deploy: { replicas: 3, update_config: { order: start-first } }
   db:
     image: postgres:16
+    environment: [POSTGRES_PASSWORD=x]
     configs: [{ source: settings, target: /etc/db.conf }]
 secrets: { key: { external: true } }
 configs: { settings: { external: true, name: db-1 } }

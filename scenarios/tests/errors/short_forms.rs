@@ -16,9 +16,14 @@ fn faults(faults: &[&str]) -> Vec<TimelineEntry> {
 
 #[test]
 fn a_reboot_is_a_shutdown_that_ends() {
-    assert_eq!(faults(&["reboot: w1"]), faults(&["stop: w1, for: 60s"]));
-    assert_eq!(faults(&["reboot: workers, for: 5m"]), faults(&["stop: workers, for: 5m"]));
-    assert_eq!(faults(&["reboot: leader"]), faults(&["stop: leader, for: 60s"]));
+    assert_eq!(faults(&["reboot: w1"]), faults(&["reboot: w1, for: 60s"]));
+    let [reboot, shutdown] =
+        ["reboot", "shutdown"].map(|key| format!("{:?}", faults(&[&format!("{key}: workers, for: 5m")])));
+    assert_eq!(
+        reboot.replace("reboots: true", "reboots: false"),
+        shutdown.replace("reboots: true", "reboots: false")
+    );
+    assert_eq!(faults(&["reboot: leader"]), faults(&["reboot: leader, for: 60s"]));
 }
 
 #[test]

@@ -51,7 +51,7 @@ fn leaves(schema: &Json, node: &Json, path: &str, all: &mut BTreeSet<String>) {
 fn every_key_has_a_case() {
     let (schema, mut all) = (serde_json::to_value(scenarios::json_schema()).expect("JSON"), BTreeSet::new());
     leaves(&schema, &schema, "", &mut all);
-    assert!(all.contains("timeline.fault.crash") && all.len() > 150, "{all:?}");
+    assert!(all.contains("timeline.fault.kill_task") && all.len() > 150, "{all:?}");
     let listed: Vec<&str> = cases().skip(1).flat_map(|[_, keys, _]| keys.split(',')).collect();
     let covers = |prefix: &str, key: &str| {
         key.strip_prefix(prefix).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))

@@ -84,7 +84,7 @@ impl ApiView {
             .set("Names", [format!("/{}", container.name)].into_iter().collect::<Json>())
             .set("Image", container.image)
             .set("ImageID", "")
-            .set("Command", super::programs::command_line(&container.command))
+            .set("Command", crate::model::program::usual::command_line(&container.command))
             .set("Created", super::calendar::FIRST_UNIX_SECOND + created.as_nanos() / 1_000_000_000)
             .set("Ports", container.ports.iter().map(port).collect::<Json>())
             .set("Labels", labels_json(&container.labels))

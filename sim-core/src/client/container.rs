@@ -1,7 +1,5 @@
 //! `docker ps`: the containers of one host.
 use super::calendar::date_and_time;
-use super::image_defaults::command_of;
-use super::programs::{command_line, usual_ports};
 use super::service_json::labels_json;
 use super::table::TextTable;
 use super::words::{ellipsis, human_duration, pinned_image, short_image};
@@ -9,6 +7,8 @@ use super::{DisplayContext, SHORT_ID};
 use crate::kernel::{SimTime, SortIndirect};
 use crate::model::command::Listing;
 use crate::model::image::ImageReference;
+use crate::model::program::image_defaults::command_of;
+use crate::model::program::usual::{command_line, usual_ports};
 use crate::model::spec::{Mount, MountKind, TransportProtocol};
 use crate::model::standalone::HostPort;
 use crate::model::{Labels, NodeId, PortConfig, ServiceId, TaskId};

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use super::DisplayContext;
 use super::container::{labels, status};
-use super::image_defaults::command_of;
 use super::words::pinned_image;
 use crate::kernel::SimTime;
+use crate::model::program::image_defaults::command_of;
 use crate::model::spec::ContainerOptions;
 use crate::model::{ContainerSpec, Labels, Network, PortConfig, Subnet, Task};
 use crate::protocol::{ContainerListing, ContainerState};

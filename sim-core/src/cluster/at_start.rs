@@ -61,6 +61,8 @@ impl SimulatedCluster {
             skipped: Default::default(),
             faults: Shared::default(),
             slow_disks: SortedMap::new(),
+            shutting_down: SortedSet::new(),
+            last_store: None,
             half_open_connections: SortedSet::new(),
             outbox: Vec::new(),
             record_changes: Vec::new(),

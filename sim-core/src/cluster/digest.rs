@@ -19,6 +19,10 @@ impl StateDigest for SimulatedCluster {
             faults: _,
             // The managers contain the delays that apply.
             slow_disks: _,
+            // It follows from the faults.
+            shutting_down: _,
+            // Only observers read it.
+            last_store: _,
             half_open_connections,
             // These are events in the queue, or wait for gossip.
             dialled: _,

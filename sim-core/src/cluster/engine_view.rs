@@ -101,6 +101,15 @@ impl<'a> EngineView<'a> {
             .filter_map(move |event| EngineEvent::of(event, self.seed()))
     }
 
+    /// The events that it remembers, in order of time: the last 256 since its process has started.
+    #[must_use]
+    pub fn remembered_events(self) -> Vec<EngineEvent> {
+        const REMEMBERED_MAX: usize = 256;
+        let start = self.effects.history.events.as_ref().map_or(0, |log| log.start_of(self.id));
+        let mut events: Vec<EngineEvent> = self.events(start, SimTime::ZERO).collect();
+        events.split_off(events.len().saturating_sub(REMEMBERED_MAX))
+    }
+
     /// The swarm's settings and tokens.
     pub fn swarm(self) -> Result<&'a Arc<Cluster>, EngineRefusal> {
         self.leader()?.store().cluster().ok_or_else(|| self.refused(ApiError::NoCluster))

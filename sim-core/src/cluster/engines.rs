@@ -40,6 +40,7 @@ impl SimulatedCluster {
             self.follow_orders(effects);
             self.end_engine(id, effects, Agent::stop);
         }
+        self.finish_shutdown(id, effects);
         self.machine_changed(effects);
         if let Some(cause) = restart {
             let generations = self.host_mut(id).node.generations;
@@ -49,9 +50,35 @@ impl SimulatedCluster {
         }
     }
 
+    /// Cuts the power of a host whose engine has ended, if it was told to shut down.
+    pub(crate) fn finish_shutdown(&mut self, id: HostId, effects: &mut Effects) {
+        if self.shutting_down.contains(&id) {
+            self.cut_power(id, effects);
+        }
+    }
+
+    /// The host loses power: no other host is notified, containers are lost, the disk is kept.
+    pub(crate) fn cut_power(&mut self, id: HostId, effects: &mut Effects) {
+        self.shutting_down.remove(&id);
+        let host = self.host_mut(id);
+        if let Some(agent) = &mut host.node.agent {
+            agent.power_off(effects);
+        }
+        host.end_process(Power::Off, effects.cause());
+        self.lose_servers(id, effects);
+        self.lose_programs(id, effects);
+        self.lose_standalone(id, effects);
+        self.forget_connections(id);
+        self.with_clients(id, effects, |clients, site, effects| clients.cut_off(site, effects));
+        effects.outages.host_unreachable(id, effects.cause());
+    }
+
     /// Starts a new engine process. Its components follow at once, unless there are old containers to stop.
     pub(crate) fn start_engine(&mut self, id: HostId, effects: &mut Effects) {
         let boots = self.host(id).power == Power::Off;
+        if let Some(log) = &mut effects.history.events {
+            log.engine_started(id);
+        }
         self.stall_connections_to(id, effects);
         self.host_mut(id).node.take_next_address(effects);
         self.host_mut(id).start_process(effects);

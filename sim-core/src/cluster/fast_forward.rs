@@ -347,7 +347,7 @@ impl SimulatedCluster {
         effects.queue.postpone(length, |event| self.is_periodic(event));
         for id in self.running_managers.clone() {
             if let Some(manager) = &mut self.host_mut(id).node.manager {
-                manager.postpone_deadlines(length);
+                manager.skip_time(length);
             }
         }
         self.net.postpone_arrivals(now, length);

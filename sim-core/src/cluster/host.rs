@@ -83,7 +83,16 @@ impl StateDigest for Host {
     fn digest(&self, digest: &mut Digest) {
         // The list of managers follows from them.
         let Host { power, frozen, node, mesh, clients, listed_as_manager: _ } = self;
-        let SwarmNode { generations, agent, manager, manager_disk, changes_swarm, ended_by, life } = node;
+        let SwarmNode {
+            generations,
+            agent,
+            manager,
+            manager_disk,
+            changes_swarm,
+            ended_by,
+            life,
+            final_store: _,
+        } = node;
         power.digest(digest);
         generations.digest(digest);
         frozen.as_ref().map_or(0, |backlog| backlog.len() + 1).digest(digest);

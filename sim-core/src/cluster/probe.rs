@@ -4,10 +4,11 @@ use std::net::{IpAddr, Ipv4Addr};
 
 use super::traffic::TrafficView;
 use super::{Power, SimulatedCluster};
-use crate::client::programs::may_listen_on;
-use crate::client::{ContainerDetails, exposed_ports};
+use crate::client::ContainerDetails;
 use crate::kernel::SimDuration;
 use crate::mesh::{KnownBackend, Target};
+use crate::model::program::image_defaults::exposed_ports;
+use crate::model::program::usual::may_listen_on;
 use crate::model::{Heading, HostId, ServiceId, SwarmPort, TaskId, TransportProtocol};
 use crate::protocol::{ContainerState, Effects};
 use crate::traffic::ClusterView;
@@ -407,7 +408,8 @@ impl SimulatedCluster {
         let since = container.started_at.unwrap_or_default() + server.listens_after;
         let has_begun = effects.now() >= self.traffic.listens_from(task).unwrap_or(since);
         let standalone = details.standalone.as_ref().map(|standalone| &*standalone.spec);
-        let listens = |number: u16| may_listen_on(number, spec, standalone, server);
+        let always_serves = self.setup.images.profile(&spec.image, host).serves_with_any_command;
+        let listens = |number: u16| always_serves || may_listen_on(number, spec, standalone, server);
         match port.is_none_or(|port| has_begun && server.has_port(port) && listens(port.1)) {
             true => Reach::Container { host, task, round_trip },
             false => Reach::Refused,

@@ -178,7 +178,7 @@ fn on_loss(message: &RpcMessage) -> OnPacketLoss {
         return OnPacketLoss::Repeated;
     };
     match request {
-        RaftRequest::Message(_) | RaftRequest::Health | RaftRequest::Connect => OnPacketLoss::Once,
+        RaftRequest::Message(_) | RaftRequest::Health | RaftRequest::Connect => OnPacketLoss::RepeatedBriefly,
         RaftRequest::ResolveAddress(_) => OnPacketLoss::Repeated,
     }
 }

@@ -31,6 +31,15 @@ impl SimulatedCluster {
         place
     }
 
+    /// Gives the set-up to all components that read the behaviour of images.
+    pub(crate) fn share_setup(&mut self) {
+        let setup = Arc::clone(&self.setup);
+        self.traffic.use_setup(&setup);
+        for host in self.hosts.ids() {
+            self.host_mut(host).node.use_setup(&setup);
+        }
+    }
+
     /// Adds a source of requests that has not begun.
     pub(crate) fn add_traffic(&mut self, traffic: Traffic) -> TrafficId {
         let id = self.traffic.add_source(&traffic, self.seed);

@@ -123,6 +123,17 @@ impl<'a> View<'a> {
         self.store_of(self.log()?)
     }
 
+    /// The last state that the managers have committed. Unlike [`View::store`], it stays while no manager runs, and does not go back
+    /// while one reads its log from disk. `None` if there has never been a manager.
+    #[must_use]
+    pub fn committed_store(&self) -> Option<&'a Store> {
+        let Some(last) = self.cluster.last_store.as_deref() else { return self.store() };
+        let has_caught_up = |(_, manager): (HostId, &Manager)| {
+            manager.log_id() != last.log || manager.raft().applied_index() >= last.applied
+        };
+        if self.managers().any(has_caught_up) { self.store() } else { Some(&last.store) }
+    }
+
     /// The Raft log of the shown swarm. `None` if no manager runs.
     #[must_use]
     pub fn log(&self) -> Option<u32> {

@@ -103,6 +103,7 @@ impl ActivatedBackends {
         | Fault::Kill { hosts, .. }
         | Fault::LoseDisk { hosts }
         | Fault::Stop { hosts }
+        | Fault::Shutdown { hosts, .. }
         | Fault::Restart { hosts }) = fault
         else {
             return;

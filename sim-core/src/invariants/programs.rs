@@ -2,6 +2,7 @@
 
 use super::Invariant;
 use crate::kernel::SortedSet;
+use crate::model::setup::HealthChecks;
 use crate::model::{
     ContainerEvent, Fact, FactRecord, NeedFact, NeedReaction, OomKill, OomScope, Setup, TaskId,
 };
@@ -42,7 +43,7 @@ impl Invariant for Programs {
 
 impl Programs {
     pub(super) fn new(setup: &Setup) -> Self {
-        Programs { evaluates_checks: setup.evaluates_checks, ..Programs::default() }
+        Programs { evaluates_checks: setup.health_checks == HealthChecks::ByCommand, ..Programs::default() }
     }
 
     fn after_other(&mut self, fact: &Fact) -> Result<(), String> {

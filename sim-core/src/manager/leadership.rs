@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::Manager;
+use super::clock::TICK;
 use super::dispatcher::{Dispatcher, HeartbeatPeriods, SessionAtStart};
 use super::loops::{LeaderLoops, WriteError};
 use super::requests::PEER;
@@ -248,9 +249,11 @@ impl Manager {
             && self.refusal(sender, PEER).is_none()
     }
 
-    /// Moves the times that belong to its periodic timers, which a jump of fast-forward postpones.
-    pub(crate) fn postpone_deadlines(&mut self, by: SimDuration) {
+    /// Moves the times that belong to its periodic timers, which a jump of fast-forward postpones. A candidate's term
+    /// rises as if it had campaigned meanwhile.
+    pub(crate) fn skip_time(&mut self, by: SimDuration) {
         self.next_tick += by;
+        self.raft.skip_campaigns(by.as_secs() / TICK.as_secs());
         if let Some(leadership) = &mut self.leadership {
             leadership.loops.postpone_expiries(by);
         }

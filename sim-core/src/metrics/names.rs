@@ -151,6 +151,8 @@ impl Names {
             Fault::Kill { containers_survive: true, .. } => {
                 format!("SIGKILL to the engine on {target}, whose containers survive")
             }
+            Fault::Shutdown { reboots: true, .. } => format!("reboot of {target}"),
+            Fault::Shutdown { reboots: false, .. } => format!("shutdown of {target}"),
             Fault::Stop { .. } => format!("shutdown of the engine on {target}"),
             Fault::Restart { .. } => format!("restart of {target}"),
             Fault::Readdress { host, address } => {

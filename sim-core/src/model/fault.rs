@@ -130,6 +130,12 @@ pub enum Fault {
     BlockPackets(Firewall),
     /// A firewall lets the packets pass that it has dropped since [`Fault::BlockPackets`].
     UnblockPackets(Firewall),
+    /// The engines stop in an orderly way, and each host loses power once its engine has ended.
+    Shutdown {
+        hosts: Vec<HostId>,
+        /// True if that is the first half of a reboot.
+        reboots: bool,
+    },
 }
 
 impl Fault {
@@ -142,6 +148,7 @@ impl Fault {
             | Fault::LoseDisk { hosts }
             | Fault::Kill { hosts, .. }
             | Fault::Stop { hosts }
+            | Fault::Shutdown { hosts, .. }
             | Fault::Restart { hosts }
             | Fault::Freeze { hosts }
             | Fault::Thaw { hosts }
@@ -187,6 +194,7 @@ impl Fault {
             | Fault::LoseDisk { hosts }
             | Fault::Kill { hosts, .. }
             | Fault::Stop { hosts }
+            | Fault::Shutdown { hosts, .. }
             | Fault::Restart { hosts }
             | Fault::Freeze { hosts }
             | Fault::Thaw { hosts }
@@ -225,6 +233,7 @@ impl Fault {
             | Fault::LoseDisk { .. }
             | Fault::Kill { .. }
             | Fault::Stop { .. }
+            | Fault::Shutdown { .. }
             | Fault::Freeze { .. }
             | Fault::Cut { .. }
             | Fault::Slow { .. }
@@ -275,7 +284,8 @@ impl Fault {
             Fault::Crash { hosts }
             | Fault::LoseDisk { hosts }
             | Fault::Kill { hosts, .. }
-            | Fault::Stop { hosts } => Fault::Restart { hosts },
+            | Fault::Stop { hosts }
+            | Fault::Shutdown { hosts, .. } => Fault::Restart { hosts },
             Fault::Freeze { hosts } => Fault::Thaw { hosts },
             Fault::SlowDisk { hosts, .. } => Fault::SlowDisk { hosts, by: SimDuration::ZERO },
             Fault::DiskFull { hosts, .. } => Fault::FreeDisk { hosts },
@@ -312,6 +322,7 @@ impl Fault {
             | Fault::LoseDisk { hosts }
             | Fault::Kill { hosts, .. }
             | Fault::Stop { hosts }
+            | Fault::Shutdown { hosts, .. }
             | Fault::Restart { hosts }
             | Fault::Freeze { hosts }
             | Fault::Thaw { hosts }

@@ -4,11 +4,13 @@
 //! on the run. The same shell runs the command of a health `check`.
 pub mod check;
 pub(crate) mod end;
+pub mod image_defaults;
 mod ping;
 mod shell;
 #[cfg(test)]
 mod tests;
 mod tools;
+pub mod usual;
 
 use std::collections::VecDeque;
 use std::net::Ipv4Addr;

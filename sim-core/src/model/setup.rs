@@ -29,7 +29,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::initial_state::InitialState;
-use super::{ClusterSpec, HostId, IdMap, Sabotage, ZoneId};
+use super::{ClusterSpec, HostId, IdMap, Sabotage, ServiceSpec, ZoneId};
 use crate::kernel::{Ppm, SimDuration, SimTime};
 pub(crate) use by_image::by_image;
 pub use data::{DataBehaviour, DataVersion, Reads, SecondWriter, runs_program};
@@ -77,8 +77,8 @@ pub struct Setup {
     pub networking: SwarmNetworking,
     /// The folders in which all hosts see the same files, because they have mounted them from one place.
     pub shared_folders: Vec<String>,
-    /// True if a file that the lab shell writes exists only on its host. Default false: all hosts share their files.
-    pub hosts_have_own_files: bool,
+    /// What is known about the files of hosts.
+    pub host_files: HostFiles,
     /// The settings for a run under Kubernetes, as the scenario states them.
     pub kubernetes: kubernetes::Settings,
     /// The settings that a script has chosen instead.
@@ -101,9 +101,10 @@ pub struct Setup {
     pub proxies: BTreeMap<String, ProxySetup>,
     /// How long the token is valid that `--with-registry-auth` stores for a private image. Default: for ever.
     pub token_lifetimes: BTreeMap<String, SimDuration>,
-    /// True if the commands of health checks decide when they pass, for images that do not describe their health.
-    /// Default false: a check passes once the program listens.
-    pub evaluates_checks: bool,
+    /// What decides when a health check passes.
+    pub health_checks: HealthChecks,
+    /// The entries of these tables that come from known images, each with the services to which it is fitted.
+    pub fitted_images: BTreeMap<String, Vec<ServiceSpec>>,
     /// What stack files say about their services beyond the specs.
     pub statements: statements::Statements,
 
@@ -162,13 +163,35 @@ pub enum Start {
     Off,
 }
 
+/// What decides when a health check passes, for images that do not describe their health.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum HealthChecks {
+    /// Its command.
+    #[default]
+    ByCommand,
+    /// It passes once the program listens.
+    ByImage,
+}
+
+/// What is known about the files of hosts.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum HostFiles {
+    /// Each host has its own. A path is assumed to exist everywhere until the input mentions it for some host.
+    #[default]
+    Assumed,
+    /// Each host has its own, and begins with those of its system alone.
+    Fresh,
+    /// All hosts see the same files.
+    Shared,
+}
+
 /// How ties are broken where Go's random map order decides in the real system.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Ties {
     /// By the lowest id.
-    #[default]
     ById,
     /// At random, differently for each seed.
+    #[default]
     Seeded,
 }
 
@@ -201,7 +224,7 @@ pub enum ImageStoreKind {
 pub struct Settings {
     /// Heartbeat period, task history and snapshot interval of the swarm.
     pub cluster: ClusterSpec,
-    /// How ties are broken. Default: by the lowest id.
+    /// How ties are broken. Default: at random.
     pub ties: Ties,
     /// How tasks are placed. Default: like swarm mode.
     pub scheduler: PlacementStrategy,

@@ -130,6 +130,18 @@ fn gossip_loss_affects_only_the_datagrams_of_gossip() {
 }
 
 #[test]
+fn a_raft_message_is_lost_only_if_all_its_attempts_within_two_seconds_are() {
+    let mut net = net(Link { loss: Ppm(500_000), ..constant(1) });
+    let mut lost = 0;
+    for _ in 0..10_000 {
+        let transmission = net.transmit(SimTime::ZERO, A, B, MANAGEMENT, OnPacketLoss::RepeatedBriefly);
+        lost += u32::from(matches!(transmission, Transmission::Lost));
+    }
+    // The attempts are at 0, 0.2, 0.6 and 1.4 s, so one message in 16 is lost. A correct link misses these bounds once in 1000.
+    assert!((545..=705).contains(&lost), "{lost}");
+}
+
+#[test]
 fn a_link_that_loses_everything_is_as_good_as_cut() {
     let mut net = net(constant(1));
     let (from, to) = (Place::Host(A), Place::Host(B));

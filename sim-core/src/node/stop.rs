@@ -197,6 +197,7 @@ impl SwarmNode {
     /// Ends the manager's process while the rest of the node keeps running.
     pub(super) fn shut_down_manager(&mut self, effects: &mut Effects) -> Option<ManagerDisk> {
         let manager = self.manager.take()?;
+        self.final_store = Some(super::FinalStore::of(&manager));
         self.life.resources.written_swarm = manager.store().cluster().cloned();
         let disk = manager.shut_down(effects);
         self.manager_ended(effects);

@@ -21,6 +21,8 @@ pub(crate) struct EventLog {
     forgotten: u64,
     /// For each host, the end of each Raft log when its manager started. It replays those entries without events.
     replayed: SortedMap<HostId, SortedMap<LogId, u64>>,
+    /// For each host whose engine has started again, the number of the first event since.
+    starts: SortedMap<HostId, u64>,
     /// How the processes are being ended that have received a signal or are about to.
     endings: SortedMap<TaskId, Ending>,
 }
@@ -104,6 +106,16 @@ impl EventLog {
             self.forgotten += 1;
         }
         self.entries.push_back(Arc::new(LoggedEvent { time, host, subject }));
+    }
+
+    /// A new engine process knows none of the earlier events.
+    pub(crate) fn engine_started(&mut self, host: HostId) {
+        self.starts.insert(host, self.numbers().end);
+    }
+
+    /// The number of the earliest event that the engine of a host may still remember.
+    pub(crate) fn start_of(&self, host: HostId) -> u64 {
+        self.starts.get(&host).copied().unwrap_or(0)
     }
 
     /// A manager starts while the Raft logs have these ends.

@@ -3,6 +3,7 @@
 //! Routers, middlewares and Traefik's own services have names that all services of the swarm share. So a poll first
 //! collects the `definitions` of all services, and then links them into routes.
 mod definitions;
+mod flags;
 pub mod keys;
 pub mod labels;
 mod options;
@@ -148,6 +149,11 @@ impl Traefik {
         let service = field(&router.fields, "service");
         route.action = match self.reference(service) {
             Reference::Nowhere => return Err((ProxyProblem::MissingProvider, service.to_owned())),
+            Reference::Internal
+                if self.options.lacks_internal_service(service.trim_end_matches("@internal")) =>
+            {
+                return Err((ProxyProblem::MissingReference, service.to_owned()));
+            }
             Reference::Internal => Action::Answer,
             Reference::OtherProvider => {
                 routing.notice(Some(owner), ProxyProblem::NotSimulated, service);

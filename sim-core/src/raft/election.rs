@@ -5,6 +5,10 @@ use crate::model::Defect;
 use super::ready::OwnRecord;
 use super::{Body, EntryData, EntryId, EntryPayload, Progress, Raft, RaftId, Term};
 
+/// For how many skipped campaigns the timeouts are drawn. By then, the terms of two candidates differ by about 20, and a greater
+/// difference no longer changes an election.
+const SKIPPED_CAMPAIGNS_DRAWN: u64 = 10_000;
+
 /// The present role of a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, StateDigest)]
 pub(crate) enum Role {
@@ -57,6 +61,27 @@ impl<P: EntryPayload> Raft<P> {
     /// Starts a campaign now, if this member may campaign.
     pub(crate) fn campaign(&mut self) {
         self.campaign_if_allowed(Campaign::Election);
+    }
+
+    /// Raises the term of a candidate as if its campaigns had failed for `ticks`.
+    ///
+    /// Candidates that cannot reach each other drift apart in their terms, which makes the election longer when they meet again.
+    pub(crate) fn skip_campaigns(&mut self, ticks: u64) {
+        if self.role != Role::Candidate {
+            return;
+        }
+        let (mut campaigns, mut ticks_left) = (0, ticks);
+        while campaigns < SKIPPED_CAMPAIGNS_DRAWN {
+            let timeout =
+                ElectionTimer::randomized(self.config.election_tick, &mut self.random).randomized_timeout;
+            let Some(left) = ticks_left.checked_sub(timeout) else { break };
+            (campaigns, ticks_left) = (campaigns + 1, left);
+        }
+        if campaigns == SKIPPED_CAMPAIGNS_DRAWN {
+            let two_mean_timeouts = 3 * self.config.election_tick - 1;
+            campaigns += 2 * ticks_left / two_mean_timeouts;
+        }
+        self.term = Term(self.term.0 + campaigns);
     }
 
     pub(super) fn tick_election(&mut self) {

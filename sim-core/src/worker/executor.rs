@@ -45,7 +45,7 @@ use crate::protocol::{AgentTimer, Assignment, Assignments, Effects, FileAssignme
 /// The tasks of a host, with their containers and the images that they use.
 #[derive(Clone, Debug, StateDigest)]
 pub(crate) struct Executor {
-    #[digest(skip = "never changes")]
+    #[digest(skip = "follows from the input")]
     site: ExecutorHost,
     tasks: Tasks,
     images: ImageStore,
@@ -97,7 +97,7 @@ impl Provided {
     }
 }
 
-/// The parts of a task's environment that never change.
+/// The parts of a task's environment that only the input changes.
 #[derive(Clone, Debug)]
 struct ExecutorHost {
     host: HostId,
@@ -148,6 +148,11 @@ impl Executor {
             endpoints_published: true,
             tasks_lost_because: None,
         }
+    }
+
+    /// Takes over a set-up that describes further images.
+    pub(crate) fn use_setup(&mut self, setup: &Arc<Setup>) {
+        self.site.setup = Arc::clone(setup);
     }
 
     /// The tasks, and what they work on.

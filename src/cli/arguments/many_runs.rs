@@ -44,13 +44,13 @@ pub(crate) struct SweepArguments {
     #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR")]
     pub(crate) out: Option<PathBuf>,
     /// Split the sweep into shards for several machines, write them to this folder, and run nothing
-    #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", conflicts_with = "out")]
+    #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", conflicts_with_all = ["out", "strict", "no_strict", "fail_on"])]
     pub(crate) plan: Option<PathBuf>,
     /// Number of shards
     #[arg(long, value_name = "N", default_value_t = 10, value_parser = whole_number(1, 9_999_u64), requires = "plan")]
     pub(crate) shards: u64,
     /// Run one shard that --plan has written
-    #[arg(long, value_name = "FILE", conflicts_with_all = ["ties"], conflicts_with_all = StackArguments::IDS)]
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["ties", "strict", "no_strict", "fail_on"], conflicts_with_all = StackArguments::IDS)]
     pub(crate) shard: Option<PathBuf>,
     /// Merge the results of all shards in this folder
     #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", conflicts_with_all = ["shard", "ties"], conflicts_with_all = StackArguments::IDS)]
@@ -60,9 +60,8 @@ pub(crate) struct SweepArguments {
     /// Number of parallel runs [default: number of CPUs]
     #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
-    /// Fail if an input had no effect, or an expectation passed without evidence
-    #[arg(long, conflicts_with_all = ["plan", "shard"])]
-    pub(crate) strict: bool,
+    #[command(flatten)]
+    pub(crate) verdict: super::VerdictArguments,
     /// Use the output folder even if it contains other or edited files. The results of another sweep there are replaced
     #[arg(long)]
     pub(crate) force: bool,
@@ -99,9 +98,8 @@ pub(crate) struct CompareArguments {
     /// Number of parallel runs [default: number of CPUs]
     #[arg(long, value_name = "N", value_parser = job_count)]
     pub(crate) jobs: Option<u16>,
-    /// Fail if an input had no effect, or an expectation passed without evidence
-    #[arg(long)]
-    pub(crate) strict: bool,
+    #[command(flatten)]
+    pub(crate) verdict: super::VerdictArguments,
     #[command(flatten)]
     pub(crate) failures: FailureArguments,
     #[command(flatten)]

@@ -18,7 +18,7 @@ pub(crate) struct StormArguments {
     pub(crate) file: Option<String>,
     #[command(flatten)]
     pub(crate) around: AroundArguments,
-    /// Fail if something was not tested, such as a service that no fault has hit
+    /// Fail if anything was not tested, such as a service that no fault has hit. A search that has tested nothing always fails
     #[arg(long)]
     pub(crate) strict: bool,
     /// Number of parallel runs [default: number of CPUs]
@@ -51,7 +51,7 @@ const WITHOUT_FILE: &str = "Without a file";
 
 #[derive(Args, Debug)]
 pub(crate) struct AroundArguments {
-    /// Try only these kinds of faults and commands [default: all but zone and slow]
+    /// Try only these kinds of faults and commands [default: all but slow]
     #[arg(long, value_name = "KINDS", value_enum, value_delimiter = ',')]
     pub(crate) faults: Vec<StormKind>,
     /// Maximum number of simultaneous faults

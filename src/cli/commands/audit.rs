@@ -6,6 +6,7 @@ use plans::Level;
 use plans::audit::{Audit, AuditOptions, AuditTarget, AuditedStack, Risk};
 use rayon::iter::{IntoParallelRefIterator, ParallelIterator};
 use scenarios::limits::{self, Budget};
+use scenarios::unexpected::with_harm_named;
 use sim_core::kernel::SortedMap;
 use stacks::{Client, StackFile};
 use viewer::RunSource;
@@ -13,8 +14,7 @@ use viewer::RunSource;
 use super::scenario_folder::ScenarioFolder;
 use crate::arguments::{AuditArguments, AuditFailOn, AuditFormat};
 use crate::failure::{CliError, catch_bug};
-use crate::files::{self, label, read_input};
-use crate::files::{Content, InputPaths};
+use crate::files::{self, Content, InputPaths, label, read_input};
 use crate::source::names::{self, NamedStack};
 use crate::source::{
     LoadedStack, Loader, ServiceNames, check_not_pasted, parse_dump, parse_with_engine, refusal,
@@ -64,7 +64,9 @@ pub(crate) fn run(arguments: &AuditArguments) -> Result<ExitStatus, CliError> {
     let result = parallel::run(arguments.jobs, &bar, || catch_bug("the files of the audit", work));
     let (audit, runs) = result?.map_err(refusal)?;
     if let Some(path) = &arguments.scenarios {
-        let files: Vec<_> = audit.risks.iter().map(|risk| (&*risk.file_name, &*risk.scenario)).collect();
+        let texts: Vec<String> = audit.risks.par_iter().map(|risk| with_harm_named(&risk.scenario)).collect();
+        let files: Vec<_> =
+            audit.risks.iter().zip(&texts).map(|(risk, text)| (&*risk.file_name, &**text)).collect();
         ScenarioFolder { path, inputs, mark: Audit::SCENARIO_MARK, content: Content::Public }
             .stage(&files)?
             .commit()?;

@@ -3,6 +3,7 @@ mod systems;
 
 use std::path::Path;
 
+use reports::analysis::verdict_notes::Gates;
 use reports::document::Block;
 use scenarios::ScenarioOptions;
 use sim_core::model::setup::Ties;
@@ -14,7 +15,7 @@ use sweeps::untested::UntestedRuns;
 use sweeps::{MIN_SAMPLES, Runner, Varied};
 
 use super::sweep::{new_sweep, run_seeds};
-use crate::arguments::CompareArguments;
+use crate::arguments::{CompareArguments, RunPurpose};
 use crate::failure::CliError;
 use crate::source::names::{self, NamedStack};
 use crate::source::{Input, Loader, StackOptions};
@@ -81,6 +82,15 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
     let names = sides.each_ref().map(|side| side.changes.unwrap_or(side.file));
     let results = [run(&runners[0])?, run(&runners[1])?];
     output::print_blocks(&results_comparison(names, results.each_ref()))?;
+
+    let gates = arguments.verdict.gates(RunPurpose::Exploration);
+    let fails_for_harm = results.iter().any(|side| side.fails(Gates { untested: false, ..gates }));
+    for (name, side) in names.iter().zip(&results) {
+        let is_check = gates.harm || side.rows.iter().any(|row| !row.expectations.is_empty());
+        if let Some(sentence) = side.harm_sentence().filter(|_| is_check) {
+            output::print_blocks(&[Block::plain(format!("{}: {sentence}", reports::on_one_line(name)))])?;
+        }
+    }
     let mut lists: Vec<(String, UntestedRuns)> = Vec::new();
     for (runner, side) in runners.iter().zip(results) {
         let label = runner.sweep().scenario_label();
@@ -109,7 +119,8 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
             "Only first deployments were compared. `plan -c NEW --was OLD` runs the update from one to the other.",
         );
     }
-    print_untested(&lists, arguments.strict)
+    let status = print_untested(&lists, gates.untested)?;
+    Ok(if fails_for_harm { ExitStatus::Failed } else { status })
 }
 
 /// The sites of both sides, and then what their generated years rest on.
@@ -127,7 +138,7 @@ fn print_untested(lists: &[(String, UntestedRuns)], is_strict: bool) -> Result<E
     for (file, list) in lists {
         output::print(&list.text(file))?;
     }
-    let fails = is_strict && lists.iter().any(|(_, list)| !list.is_empty());
+    let fails = is_strict && lists.iter().any(|(_, list)| list.has_gap());
     Ok(if fails { ExitStatus::Failed } else { ExitStatus::Passed })
 }
 

@@ -3,13 +3,12 @@ use std::io::IsTerminal;
 
 use dumps::{Dump, DumpFile};
 use scenarios::limits::{self, Budget};
-use sim_core::model::setup::Ties;
 
 use crate::arguments::ImportArguments;
 use crate::failure::CliError;
 use crate::files::{STANDARD, label, read_input};
 use crate::source::{import, parse_dump, year};
-use crate::{ExitStatus, output, ties};
+use crate::{ExitStatus, output};
 
 /// How to make a dump, for people who have none yet.
 const HOW_TO: &str = "make one with `swarm-sim dump -o cluster.json`, and give this file";
@@ -20,8 +19,8 @@ pub(crate) fn run(arguments: &ImportArguments) -> Result<ExitStatus, CliError> {
         return Ok(ExitStatus::Passed);
     }
     let imported = import(&read_files(&arguments.files)?, arguments.values)?;
-    let text = ties::written_into(&imported.text, "the scenario", Ties::Seeded)?;
-    if arguments.values { output::print_replay(&text) } else { output::print_plain(&text) }?;
+    let text = &imported.text;
+    if arguments.values { output::print_replay(text) } else { output::print_plain(text) }?;
     for remark in &imported.remarks {
         output::print_remark(remark);
     }

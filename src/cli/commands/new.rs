@@ -1,18 +1,14 @@
 //! `swarm-sim new`: prints a scenario to begin with, or writes the example files.
 mod examples;
 
-use reports::analysis::untested::{Untested, UntestedKind};
-use reports::on_one_line;
-use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::{Scenario, ScenarioOptions, library};
-use sim_core::model::setup::Ties;
 
 use crate::arguments::NewArguments;
 use crate::failure::CliError;
 use crate::files::{client_in, folder_of_standard_output};
 use crate::source::names::{self, NamedStack};
 use crate::source::{Destination, Loader, StackOptions, similar_scenario};
-use crate::{ExitStatus, output, ties};
+use crate::{ExitStatus, output};
 
 /// A short scenario with comments.
 const TEMPLATE: &str = include_str!("new/template.yaml");
@@ -61,40 +57,12 @@ fn of_stack(arguments: &NewArguments) -> Result<String, CliError> {
         source.parse(&ScenarioOptions::default())?;
         return Ok(source.text()?);
     }
-    let text = ties::written_into(&source.text()?, "the scenario", Ties::Seeded)?;
+    let text = source.text()?;
     // It is read as `run` will read it, so that a scenario that would be refused is never printed.
     let folder = folder_of_standard_output().unwrap_or_else(|| std::env::current_dir().unwrap_or_default());
-    let scenario =
-        Scenario::parse_beside(&text, "the new scenario", &ScenarioOptions::default(), &client_in(&folder))?;
+    Scenario::parse_beside(&text, "the new scenario", &ScenarioOptions::default(), &client_in(&folder))?;
     source.remark_on_withheld_variables();
-    let outcome = super::simulate(&scenario, &source.label, || {
-        runner::run(&scenario, RunOptions::default(), &mut NoRunObserver)
-    })?;
-    Ok(with_idle_rules_allowed(&text, outcome.untested()))
-}
-
-/// A constraint or a preference that applies to none of the assumed nodes is no mistake of the stack. The deployment names such rules
-/// in comments, and allows them.
-fn with_idle_rules_allowed(text: &str, untested: &[Untested]) -> String {
-    let mut lines: Vec<String> = text.lines().map(str::to_owned).collect();
-    let timeline =
-        lines.iter().position(|line| line == "timeline:").expect("a deployment is in the timeline");
-    let rules: Vec<_> = untested
-        .iter()
-        .filter(|entry| entry.kind == UntestedKind::Placement && entry.line > timeline)
-        .collect();
-    let Some(first) = rules.first() else { return text.to_owned() };
-    let mut comments = String::new();
-    for rule in &rules {
-        comments += &format!("  # Not tested: {}.\n", on_one_line(&rule.problem));
-    }
-    comments += "  # Describe your own nodes under `cluster`, and then remove `allow_no_effect`.\n";
-    let deployment = &mut lines[first.line - 1];
-    *deployment = match deployment.strip_suffix('}') {
-        Some(keys) => format!("{comments}{keys}, allow_no_effect: true}}"),
-        None => format!("{comments}    allow_no_effect: true\n{deployment}"),
-    };
-    lines.join("\n") + "\n"
+    Ok(text)
 }
 
 fn is_only_in_library(name: &str) -> bool {

@@ -19,7 +19,6 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 use daemon::{ControlAnswer, Session};
 use scenarios::edit::ties_name;
 use sim_core::kernel::SimDuration;
-use sim_core::model::setup::Ties;
 
 use self::clock::Clock;
 use crate::arguments::ServeArguments;
@@ -133,8 +132,8 @@ pub(crate) fn run(arguments: &ServeArguments) -> Result<ExitStatus, CliError> {
                 .and_then(|text| Session::with_files(&text, &source.label, real_time(), &source.client()))
         }
         None => {
-            let ties = ties_name(ties.rule().unwrap_or(Ties::Seeded));
-            let cluster = format!("managers: {managers}, workers: {workers}, settings: {{ ties: {ties} }}");
+            let settings = ties.rule().map(|ties| format!(", settings: {{ ties: {} }}", ties_name(ties)));
+            let cluster = format!("managers: {managers}, workers: {workers}{}", settings.unwrap_or_default());
             let text = format!("name: session\ncluster: {{ {cluster} }}\n");
             Session::new(&text, "session.yaml", real_time())
         }

@@ -68,8 +68,7 @@ impl<'a> Session<'a> {
         let mut lab = Lab::new(&text, label, &options, &client)?;
         let setup = lab.cluster().simulation().view().setup();
         if !scenarios::fault_plan::takes_scripts(setup) {
-            let problem =
-                format!("the shell cannot run in {label}, which has `failures`, `leader` or fast-forward");
+            let problem = format!("the shell cannot run in {label}, which has `failures` or fast-forward");
             return Err(CliError::refused(
                 problem,
                 "use a copy without them; the shell has `crash HOST` and `fault`",

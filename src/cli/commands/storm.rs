@@ -61,8 +61,8 @@ pub(super) fn publish(
     output::print_plain(&sweeps::storm_activity::storm_activity(rows))?;
     output::print_plain(&storm_remarks(rows))?;
     output::print_plain(&sweeps::storms::storm_coverage(rows))?;
-    if is_strict && sweeps::storms::storms_left_untested(rows) {
-        output::print_plain("Something was not tested, which fails with --strict.\n")?;
+    if sweeps::storms::storms_left_untested(rows, is_strict) {
+        output::print_plain("Something was not tested, so the storms fail.\n")?;
         return Ok(ExitStatus::Failed);
     }
     Ok(if failed.is_empty() { ExitStatus::Passed } else { ExitStatus::Failed })

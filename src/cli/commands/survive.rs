@@ -4,7 +4,6 @@ use std::path::Path;
 
 use reports::document::Block;
 use scenarios::{ScenarioOptions, edit, limits};
-use sim_core::model::setup::Ties;
 use sweeps::survive::SurvivalOptions;
 use sweeps::{Survival, Unit};
 
@@ -51,10 +50,7 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
     };
     let source = input.to_scenario(&StackOptions::to(destination))?;
     let text = source.text()?;
-    // Each seed has another placement, unless the flag or the scenario says how ties are broken.
-    let sets_ties = edit::value(&text).is_some_and(|file| !file["cluster"]["settings"]["ties"].is_null());
-    let ties = ties.rule().or((!sets_ties).then_some(Ties::Seeded));
-    let setting = ties.map(|ties| ("settings.ties".to_owned(), edit::ties_name(ties).to_owned()));
+    let (setting, ties) = (ties.setting(), ties.rule());
     let options = ScenarioOptions { sets: setting.into_iter().collect(), ..ScenarioOptions::default() };
     let scenario = source.parse(&options)?;
     if *zones && (source.has_assumed_labels || scenarios::zones::hosts(&scenario.setup).len() < 2) {

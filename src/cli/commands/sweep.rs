@@ -25,7 +25,7 @@ pub(crate) fn run(arguments: &SweepArguments) -> Result<ExitStatus, CliError> {
         return shards::run(shard, *jobs);
     }
     if let Some(folder) = merge {
-        return shards::merge(folder, *jobs, arguments.strict);
+        return shards::merge(folder, *jobs, arguments.verdict);
     }
     let runner = Runner::new(from_arguments(arguments)?)?;
     if let Some(folder) = plan {
@@ -35,7 +35,7 @@ pub(crate) fn run(arguments: &SweepArguments) -> Result<ExitStatus, CliError> {
     let (folder, manifest) = Folder::claim(&path, &runner, Purpose::Run, *force)?;
     manifest.commit()?;
     let results = resume(&runner, &folder, *jobs)?;
-    folder.publish(runner.sweep(), &results, arguments.strict, Transaction::default())
+    folder.publish(runner.sweep(), results, arguments.verdict, Transaction::default())
 }
 
 impl From<SweepError> for CliError {

@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use indicatif::ProgressBar;
 use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
-use reports::analysis::controllers::ControllerDefect;
 use reports::analysis::verdict_notes::VerdictNotes;
 use reports::formats::untested::{UNTESTED_MAX, untested_lines};
 use reports::locale::Locale;
@@ -17,18 +16,19 @@ use sim_core::kernel::SortedMap;
 use sim_core::model::setup::Ties;
 
 use super::{check_duration, simulate};
-use crate::arguments::TestArguments;
+use crate::arguments::{RunPurpose, TestArguments};
 use crate::controllers::Programs;
 use crate::failure::CliError;
 use crate::files::{self, Transaction};
-use crate::progress::VirtualTime;
+use crate::progress::{self, VirtualTime};
 use crate::source::{Loader, ScenarioSource, StackOptions, names, scenarios_in};
-use crate::{ExitStatus, output, parallel, progress, ties};
+use crate::{ExitStatus, output, parallel, ties};
 
 mod causes;
 mod hashes;
 
 use hashes::{Pins, pins_beside};
+use sweeps::untested::UntestedRuns;
 
 /// A planned run.
 #[derive(Clone)]
@@ -50,15 +50,34 @@ struct Job {
 
 /// The result of a run.
 struct Finished {
-    passed: bool,
-    has_failed_expectation: bool,
-    has_untested: bool,
-    has_unexpected_harm: bool,
-    /// The lines that report the run.
-    text: Text,
+    /// False if an expectation or an invariant has failed.
+    holds: bool,
+    has_other_hash: bool,
+    notes: VerdictNotes,
+    /// The lines about what has failed.
+    failures: Text,
+    /// The lines about its hash and its ties.
+    remarks: Text,
     trace_hash: Option<u64>,
-    /// Why a controller could not be tested.
-    defect: Option<ControllerDefect>,
+}
+
+impl Finished {
+    fn passed(&self) -> bool {
+        self.holds && !self.has_other_hash && !self.notes.fails()
+    }
+
+    /// The lines that report the run.
+    fn text(&self, job: &Job) -> Text {
+        let mut text = heading(job, self.passed());
+        text.append(self.failures.clone());
+        text.append(untested_lines(&self.notes.untested, UNTESTED_MAX, Locale::ENGLISH));
+        if let Some(sentence) = unexpected_sentence(&self.notes.unexpected, Locale::ENGLISH) {
+            text.push(Tone::Fault, format!("  {sentence}"));
+            text.end_line();
+        }
+        text.append(self.remarks.clone());
+        text
+    }
 }
 
 pub(crate) fn run(arguments: &TestArguments) -> Result<ExitStatus, CliError> {
@@ -70,32 +89,34 @@ pub(crate) fn run(arguments: &TestArguments) -> Result<ExitStatus, CliError> {
         }
     }
     let mut finished = run_all(&jobs, arguments, &pins);
-    if let Some(defect) = finished.iter().find_map(|run| run.defect.as_ref()) {
+    if let Some(defect) = finished.iter().find_map(|run| run.notes.controller_defect()) {
         return Err(defect.into());
     }
     explain_first_failures(&jobs, &mut finished, arguments, &pins);
-    for run in &finished {
-        output::print(&run.text)?;
+    keep_common_untested(&jobs, &mut finished);
+    for (job, run) in jobs.iter().zip(&finished) {
+        output::print(&run.text(job))?;
     }
     if arguments.update {
         update(&jobs, &finished)?;
     }
-    let failed = finished.iter().filter(|run| !run.passed).count();
-    let untested = finished.iter().filter(|run| run.has_untested).count() as u64;
+
+    let failed = finished.iter().filter(|run| !run.passed()).count();
+    let gates = arguments.verdict.gates(RunPurpose::Test);
+    let untested = finished.iter().filter(|run| !run.notes.untested.is_empty()).count() as u64;
     if untested > 0 {
-        let effect = if arguments.strict { "fails" } else { "would fail" };
-        output::print_plain(&format!(
-            "Something was not tested in {}, which {effect} with --strict.\n",
-            counted(untested, "run")
-        ))?;
+        let advice = if gates.untested {
+            " Correct it, or add `allow_no_effect: true` to an entry that is meant so."
+        } else {
+            ""
+        };
+        output::print_plain(&format!("Something was not tested in {}.{advice}\n", counted(untested, "run")))?;
     }
-    let harmed = finished.iter().filter(|run| run.has_unexpected_harm).count() as u64;
+    let harmed = finished.iter().filter(|run| !run.notes.unexpected.is_empty()).count() as u64;
     if harmed > 0 {
-        let effect = if arguments.fail_on.is_some() { "fails" } else { "would fail" };
+        let advice = if gates.harm { " Prevent it, or add an expectation that describes it." } else { "" };
         let runs = counted(harmed, "run");
-        output::print_plain(&format!(
-            "Harm that no expectation names remains in {runs}, which {effect} with --fail-on harm.\n"
-        ))?;
+        output::print_plain(&format!("Harm that no expectation names remains in {runs}.{advice}\n"))?;
     }
     if jobs.iter().any(|job| job.is_first_deployment) {
         output::print_plain(
@@ -229,7 +250,11 @@ fn explain_first_failures(
     let mut first = Vec::<usize>::new();
     for (index, job) in jobs.iter().enumerate() {
         let is_known = first.last().is_some_and(|last| Arc::ptr_eq(&jobs[*last].scenario, &job.scenario));
-        if finished[index].has_failed_expectation && !job.explains_failures && !is_known {
+        if finished[index].trace_hash.is_some()
+            && !finished[index].holds
+            && !job.explains_failures
+            && !is_known
+        {
             first.push(index);
         }
     }
@@ -252,41 +277,27 @@ fn run_one(
     let Ok(outcome) =
         simulate(scenario, &job.label, || runner::run(scenario, options, &mut VirtualTime(bar)))
     else {
-        let mut text = heading(scenario, false);
-        text.push(Tone::Bad, "  internal error: an assertion in the simulator failed");
-        text.end_line();
-        return Finished {
-            passed: false,
-            has_failed_expectation: false,
-            has_untested: false,
-            has_unexpected_harm: false,
-            text,
-            trace_hash: None,
-            defect: None,
-        };
+        let mut failures = Text::new();
+        failures.push(Tone::Bad, "  internal error: an assertion in the simulator failed");
+        failures.end_line();
+        let (notes, remarks) = (VerdictNotes::default(), Text::new());
+        return Finished { holds: false, has_other_hash: false, notes, failures, remarks, trace_hash: None };
     };
     let trace_hash = outcome.simulation.trace_hash();
     let pins = job.folder.as_ref().and_then(|folder| pins.get(folder));
     let pinned = pins.and_then(|pins| pins.get(scenario)).filter(|_| !arguments.update);
     let moved = pinned.filter(|pinned| pinned.hash != trace_hash);
-    let has_untested = !outcome.untested().is_empty();
     let notes = VerdictNotes {
-        untested: outcome.untested().to_vec(),
-        is_strict: arguments.strict,
         unexpected: outcome.unexpected_harm(scenario),
-        fails_on_harm: arguments.fail_on.is_some(),
-        controllers: outcome.notes.controllers.clone(),
+        gates: arguments.verdict.gates(RunPurpose::Test),
+        ..outcome.notes.clone()
     };
-    let passed = outcome.passed() && moved.is_none() && !notes.fails();
-    let mut text = heading(scenario, passed);
-    if !passed && notes.controller_defect().is_none() {
-        text.append(causes::failures(scenario, &job.label, &outcome, job.explains_failures));
+    let mut failures = Text::new();
+    if !outcome.passed() && notes.controller_defect().is_none() {
+        failures = causes::failures(scenario, &job.label, &outcome, job.explains_failures);
     }
-    text.append(untested_lines(outcome.untested(), UNTESTED_MAX, Locale::ENGLISH));
-    if let Some(sentence) = unexpected_sentence(&notes.unexpected, Locale::ENGLISH) {
-        text.push(Tone::Fault, format!("  {sentence}"));
-        text.end_line();
-    }
+
+    let mut text = Text::new();
     if let Some(pinned) = moved {
         text.push(
             Tone::Bad,
@@ -307,25 +318,38 @@ fn run_one(
             text.append(line);
         }
     }
+    let has_other_hash = moved.is_some();
     Finished {
-        passed,
-        has_failed_expectation: !outcome.passed(),
-        has_untested,
-        has_unexpected_harm: !notes.unexpected.is_empty(),
-        text,
+        holds: outcome.passed(),
+        has_other_hash,
+        notes,
+        failures,
+        remarks: text,
         trace_hash: Some(trace_hash),
-        defect: notes.controller_defect().cloned(),
     }
 }
 
-fn heading(scenario: &Scenario, passed: bool) -> Text {
+/// Over many seeds, something is tested if any run of its scenario has tested it.
+fn keep_common_untested(jobs: &[Job], finished: &mut [Finished]) {
+    let mut rest = finished;
+    for of_scenario in jobs.chunk_by(|job, next| Arc::ptr_eq(&job.scenario, &next.scenario)) {
+        let runs = rest.split_off_mut(..of_scenario.len()).expect("each job has a result");
+        let mut all = UntestedRuns::default();
+        runs.iter().for_each(|run| all.append(UntestedRuns::of_run(run.notes.untested.clone())));
+        for run in runs {
+            run.notes.untested.retain(|entry| all.is_in_every_run(entry));
+        }
+    }
+}
+
+fn heading(job: &Job, passed: bool) -> Text {
     let mut text = Text::new();
     match passed {
         true => text.push(Tone::Good, "PASS"),
         false => text.push(Tone::Bad, "FAIL"),
     }
-    text.plain(format!(" {}", scenario.name));
-    text.push(Tone::Faint, format!(" (seed {})", scenario.seed));
+    text.plain(format!(" {}", job.scenario.name));
+    text.push(Tone::Faint, format!(" (seed {})", job.seed.unwrap_or(job.scenario.seed)));
     text.end_line();
     text
 }
@@ -345,7 +369,7 @@ fn update(jobs: &[Job], finished: &[Finished]) -> Result<(), CliError> {
     // Two spellings of one folder share their file, and all commands lock folders in this order.
     let mut passed: SortedMap<PathBuf, Vec<_>> = SortedMap::new();
     for (job, run) in jobs.iter().zip(finished) {
-        if let (Some(folder), Some(hash), true) = (&job.folder, run.trace_hash, run.passed) {
+        if let (Some(folder), Some(hash), true) = (&job.folder, run.trace_hash, run.passed()) {
             passed.entry(files::canonical(&folder.join("."))).or_default().push((&*job.scenario, hash));
         }
     }

@@ -20,7 +20,7 @@ use tokio::runtime::{Builder, Handle};
 use tokio::sync::oneshot;
 use tokio::task::JoinSet;
 
-use crate::http::{has_credentials, read_body, to_http};
+use crate::http::{EscapedQuotes, check_content_type, has_credentials, read_body, to_http};
 use crate::signals;
 
 pub(super) type Reply = oneshot::Sender<Result<ApiResponse, ConnectionFailure>>;
@@ -98,7 +98,9 @@ async fn accept<E: From<Asked> + Send + 'static>(listener: UnixListener, host: H
         let service = service_fn(move |request| answer(request, host, requests.clone()));
         // Clients silently repeat a request that fails on a connection that they have used before.
         connections.spawn(
-            http1::Builder::new().keep_alive(false).serve_connection(TokioIo::new(connection), service),
+            http1::Builder::new()
+                .keep_alive(false)
+                .serve_connection(TokioIo::new(EscapedQuotes::new(connection)), service),
         );
         while connections.try_join_next().is_some() {}
     }
@@ -115,6 +117,9 @@ async fn answer<E: From<Asked>>(
         Ok(body) => body,
         Err(refusal) => return Ok(to_http(&refusal, false)),
     };
+    if let Err(refusal) = check_content_type(&parts, &body) {
+        return Ok(to_http(&refusal, false));
+    }
     let request = ApiRequest {
         method: parts.method.to_string(),
         target: parts.uri.path_and_query().map_or("/", |target| target.as_str()).to_owned(),

@@ -120,7 +120,7 @@ const RUN: Page = page(
         ("Run a scenario of the library", "swarm-sim run worker-failure"),
         ("Change a setting for one run", "swarm-sim run worker-failure --set settings.heartbeat=4s"),
         ("See what differs without the fault at 30 s", "swarm-sim run worker-failure --without 30s"),
-        ("See why a task is placed on its node", "swarm-sim run worker-failure --explain web.5"),
+        ("See why a task is placed on its node", "swarm-sim run worker-failure --explain web.3"),
         ("Write a page, metrics and charts", "swarm-sim run first.yaml --report report"),
         ("Simulate the first deployment of a stack file", "swarm-sim run docker-stack.yml"),
         ("See how available it is over a year", "swarm-sim run docker-stack.yml --mtbf 30d --mttr 1h"),
@@ -131,7 +131,7 @@ const RUN: Page = page(
 const WHY: Page = page(
     "why",
     &[
-        ("Ask about a task at the end of the run", "swarm-sim why worker-failure web.5"),
+        ("Ask about a task at the end of the run", "swarm-sim why worker-failure web.3"),
         ("Ask about a node at an earlier time", "swarm-sim why worker-failure worker-2 --at 43s"),
         ("Ask about a pod of Kubernetes", "swarm-sim why worker-failure web-2 --also kubernetes"),
     ],
@@ -140,7 +140,7 @@ const WHY: Page = page(
 const TEST: Page = page(
     "test",
     &[
-        ("Check a folder of scenarios in CI", "swarm-sim test scenarios/ --strict --fail-on harm"),
+        ("Check a folder of scenarios in CI", "swarm-sim test scenarios/"),
         ("Check one scenario with fifty seeds", "swarm-sim test worker-failure --seeds 0..50"),
     ],
 );

@@ -73,7 +73,7 @@ fn a_service_that_ran_elsewhere_is_not_pinned_to_its_present_node() {
 
 #[test]
 fn no_command_touches_a_service_that_a_restart_empties() {
-    let image = |image: &str| json!({ "TaskTemplate": { "ContainerSpec": { "Image": image } } });
+    let image = |image: &str| json!({ "TaskTemplate": { "ContainerSpec": { "Image": image, "Env": ["POSTGRES_PASSWORD=x"] } } });
     let mut queue = image("rabbitmq:4");
     queue["TaskTemplate"]["ContainerSpec"]["Mounts"] =
         json!([{ "Type": "volume", "Source": "queue", "Target": "/var/lib/rabbitmq" }]);

@@ -25,7 +25,7 @@ fn dumps_of_a_real_swarm_are_diagnosed() {
 
 #[test]
 fn the_simulator_does_what_the_real_swarm_does() {
-    let ran = run(Path::new("."), &["test", "tests/real-swarm/scenarios"]);
+    let ran = run(Path::new("."), &["test", "tests/real-swarm/scenarios", "--fail-on", "expectations"]);
     assert_eq!(ran.code, 0, "{}{}", ran.stdout, ran.stderr);
 }
 

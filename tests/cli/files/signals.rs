@@ -112,7 +112,7 @@ fn a_script_is_saved_while_it_runs() {
     wait_until(|| has_saved(&folder, "alpine"));
     shell.end_with(SIGKILL);
     assert!(!has_saved(&folder, "late"));
-    assert_eq!(run(&folder, &words("test saved.yaml")).code, 0);
+    assert_eq!(run(&folder, &words("run saved.yaml")).code, 0);
 }
 
 #[test]

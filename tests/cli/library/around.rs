@@ -71,9 +71,9 @@ fn bounds_decide_what_is_tried() {
         no failure in 6 single faults at 1 moment
         Tasks ran in 6 of 6 cases (24 placed), and were hit by a fault or command in 6. Took effect: crash in 6.
         no failure in 6 single faults at 1 moment, 18 of 72 pairs and 6 triples
-        Tasks ran in 30 of 30 cases (154 placed), and were hit by a fault or command in 30. Took effect: crash in 30.
+        Tasks ran in 30 of 30 cases (156 placed), and were hit by a fault or command in 30. Took effect: crash in 30.
         no failure in 3 single faults at 1 moment and 18 pairs
-        Tasks ran in 21 of 21 cases (110 placed), and were hit by a fault or command in 21. Took effect: crash in 21.
+        Tasks ran in 21 of 21 cases (112 placed), and were hit by a fault or command in 21. Took effect: crash in 21.
         no failure in 4 single faults at 1 moment
         Tasks ran in 4 of 4 cases (13 placed), and were hit by a fault or command in 4. Took effect: scale in 1, pause in 3."#]]
     .assert_eq(&lines.map(|result| result.expect("it holds").to_string()).join("\n"));
@@ -163,7 +163,7 @@ fn claims_that_begin_late_get_a_fault_that_they_can_see() {
     expect![[r#"
         invariant `enough run` does not hold at 101s (seed 0)
         The event and its causes:
-          101.000 s  web.1 has stopped with its host
+          101.000 s  web.3 has stopped with its host
           101.000 s    because of the crash of worker-1
     "#]]
     .assert_eq(&found.failure.to_string());

@@ -1,6 +1,7 @@
 //! A search says what its cases have exercised, and a strict one fails if they never reached their situation.
 use expect_test::expect;
-use swarm_sim::cases::{CasesAround, ClusterCases, CommandKind, Coverage, FaultKind};
+use reports::analysis::untested::Untested;
+use swarm_sim::cases::{CasesAround, CheckFailure, ClusterCases, CommandKind, Coverage, FaultKind};
 use swarm_sim::policy::{NodeView, PlacementPolicy, TaskView};
 use swarm_sim::scenario::UntestedKind;
 use swarm_sim::{Cluster, Harness, RunFailure, secs};
@@ -31,34 +32,37 @@ fn around(services: &[&str]) -> CasesAround {
     ClusterCases::around_text(&text).expect("it is a scenario").max_steps(1)
 }
 
-fn problems(coverage: &Coverage) -> String {
-    coverage.untested.iter().map(|entry| format!("{}: {}\n", entry.kind.name(), entry.problem)).collect()
+/// What a check has not tested, and whether it has failed for that.
+fn outcome(checked: Result<Coverage, CheckFailure>) -> String {
+    match checked.map_err(|found| *found.failure) {
+        Ok(coverage) => problems(&coverage.untested),
+        Err(RunFailure::NotTested(untested)) => format!("fails: {}", problems(&untested)),
+        Err(other) => panic!("{other}"),
+    }
+}
+
+fn problems(untested: &[Untested]) -> String {
+    untested.iter().map(|entry| format!("{}: {}\n", entry.kind.name(), entry.problem)).collect()
 }
 
 #[test]
-fn a_policy_that_places_no_task_fails_only_a_strict_check() {
+fn a_policy_that_places_no_task_fails_the_check() {
     let harness = Harness::new().policy(Misspelt).checked();
     let cases = ClusterCases::new().runs(8);
-    let coverage = cases.check(&harness).expect("no invariant is broken");
+    let found = cases.check(&harness).expect_err("nothing was tested");
+    let RunFailure::NotTested(untested) = *found.failure else { panic!("{}", found.failure) };
+    assert_eq!((untested.len(), found.scenario), (1, None));
+    assert!(super::pages().contains(&untested[0].to_string()), "the guide shows it");
+    let found = around(&["--name web"]).runs(4).check(&harness).expect_err("nor around a scenario");
     expect![[r#"
-        no failure in 8 generated cases, but 1 item was not tested
-        Tasks ran in 0 of 8 cases (0 placed), and were hit by a fault or command in 0. Took effect: crash in 4, stop in 2, kill in 1, freeze in 5, cut in 1, kill_task in 0, scale in 2, update in 2, drain in 3.
-        Not tested: no task got a node in any case: no suitable node (policy rejects 7 nodes: no zone). Check the placement policy, the constraints and the reservations."#]].assert_eq(&coverage.to_string());
-    assert_eq!((coverage.exercised.tasks_placed, coverage.exercised.cases_with_tasks), (0, 0));
-    assert!(super::pages().contains(&coverage.untested[0].to_string()), "the guide shows it");
-    let found = cases.strict().check(&harness).expect_err("nothing was tested");
-    assert_eq!((*found.failure, found.scenario), (RunFailure::NotTested(coverage.untested), None));
-
-    let found = around(&["--name web"]).runs(4).strict().check(&harness).expect_err("nor around a scenario");
-    expect![[r#"
-        no case has failed, but a strict check must leave nothing untested
+        nothing has failed, but something was not tested
         Not tested: no task got a node in any case: no suitable node (policy rejects 3 nodes: no zone). Check the placement policy, the constraints and the reservations."#]].assert_eq(&found.to_string());
 }
 
 #[test]
 fn searches_that_reach_everything_pass_a_strict_check() {
     let harness = anything().policy(AcceptsAll);
-    let generated = ClusterCases::wide().faults(FaultKind::ALL).runs(64).strict().check(&harness);
+    let generated = ClusterCases::wide().faults(FaultKind::ALL).runs(128).strict().check(&harness);
     let exercised = generated.expect("every kind hits a task").exercised;
     assert_eq!((exercised.faults.len(), exercised.commands.len()), (FaultKind::ALL.len(), 9));
     around(&["--name web --replicas 3"]).strict().check(&harness).expect("so it does around a scenario");
@@ -108,7 +112,7 @@ fn generated_cases_list_what_none_of_them_has_reached() {
     ];
     expect![[r#"
         --
-        service: no task ran in any case, because no service has replicas
+        fails: service: no task ran in any case, because no service has replicas
         --
         controller: controller 1 never sent a command that docker accepted
         controller: controller 3 never sent a command that docker accepted
@@ -117,9 +121,9 @@ fn generated_cases_list_what_none_of_them_has_reached() {
         --
         fault: no case had `zone`
         --
-        command: `rollback` never took effect
+        fails: command: `rollback` never took effect
     "#]]
-    .assert_eq(&lists.map(|coverage| problems(&coverage.expect("it holds"))).join("--\n"));
+    .assert_eq(&lists.map(outcome).join("--\n"));
 }
 
 #[test]
@@ -151,9 +155,9 @@ fn cases_around_a_scenario_list_what_none_of_them_has_reached() {
         --
         placement: the placement policy never chose a node
         --
-        service: no service has to survive
+        fails: service: no service has to survive
         --
         fault: `crash` never hit a running task
     "#]]
-    .assert_eq(&lists.map(|coverage| problems(&coverage.expect("it holds"))).join("--\n"));
+    .assert_eq(&lists.map(outcome).join("--\n"));
 }

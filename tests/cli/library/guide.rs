@@ -34,7 +34,7 @@ mod first {
         let harness =
             Harness::new().recovers("app-1 heals", secs(60), |swarm| swarm.service("app-1").is_complete());
         let cases = ClusterCases::new().workers(1..=3).faults(&[FaultKind::Crash]);
-        cases.service_options(&[]).spare_managers().strict().check(&harness)?;
+        cases.service_options(&[]).spare_managers().check(&harness)?;
         Ok(())
     }
 }

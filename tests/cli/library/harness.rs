@@ -296,10 +296,11 @@ fn converge_does_not_blame_a_task_that_a_rollback_has_given_up() {
 fn faults_without_a_target_fail_a_search() {
     let harness = Harness::new().always("anything", |_| true);
     let generated = ClusterCases::new().workers(0..=0).spare_managers().runs(2);
-    let around = ClusterCases::around_text(&web("", 30).replace(", workers: [w1, w2]", ""))
-        .expect("a scenario")
-        .spare_managers()
-        .runs(2);
+    let around =
+        ClusterCases::around_text(&web("", 30).replace(", availability: drain }], workers: [w1, w2]", " }]"))
+            .expect("a scenario")
+            .spare_managers()
+            .runs(2);
     let outcomes = [
         generated.clone().faults(&[FaultKind::Crash]).check(&harness),
         around.clone().faults(&[FaultKind::Crash]).check(&harness),
@@ -307,7 +308,8 @@ fn faults_without_a_target_fail_a_search() {
     for outcome in outcomes {
         expect!["nothing is checked: no case can have a fault of [Crash]: allow more hosts or managers, or say `faults(&[])` to test without faults"].assert_eq(&outcome.expect_err("no worker can crash").to_string());
     }
-    assert!(generated.faults(&[]).check(&harness).is_ok() && around.faults(&[]).check(&harness).is_ok());
+    assert!(generated.faults(&[]).runs(8).check(&harness).is_ok());
+    around.faults(&[]).runs(8).check(&harness).expect("it is meant to have no faults");
 }
 
 #[test]

@@ -253,7 +253,8 @@ fn a_controller_that_does_not_repeat_itself_is_named() {
         *count += 1;
         let name = format!("web-{count}");
         drop(count);
-        docker.service(&name).map(drop)
+        let _ = docker.service(&name);
+        Ok(())
     });
     let text = "name: a\ncluster: { managers: 1 }\nexpect: [{ at: 100s, cluster: { ready: 1 } }]";
     let cases = ClusterCases::around_text(text).expect("it is valid").runs(4);

@@ -89,8 +89,8 @@ fn docker_accepts_each_service_and_the_invariants_of_swarm_hold() {
 }
 
 #[test]
-fn the_released_strategy_keeps_its_cases() {
+fn the_default_strategy_keeps_its_cases() {
     let mut digest = sim_core::kernel::Digest::new();
     (0..1_000).for_each(|seed| digest.bytes(ClusterCases::new().case(seed).to_string().as_bytes()));
-    assert_eq!(format!("{:016x}", digest.finish()), "1f4f9eef339ef0f8");
+    assert_eq!(format!("{:016x}", digest.finish()), "8009907bf5a94513");
 }

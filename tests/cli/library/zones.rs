@@ -47,11 +47,9 @@ fn only_the_outage_of_a_zone_shows_that_a_policy_fills_one() {
         Harness::new().after(secs(5)).always("web is alive", |swarm| swarm.service("web").alive() > 0);
     let (fills, spreads) = (claim.clone().policy(ByZone(true)), claim.policy(ByZone(false)));
     let cases = ClusterCases::around_text(ZONES).expect("it is a scenario").max_steps(1);
-    expect![[r#"
-        no failure in 60 single faults at 2 moments
-        Tasks ran in 60 of 60 cases (242 placed), and were hit by a fault or command in 34. Took effect: crash in 16, stop in 8, kill in 8, freeze in 8, cut in 8, kill_task in 4, update in 2, drain in 6.
-        Not tried: the outage of a whole zone (`FaultKind::ZoneOutage`)."#]].assert_eq(&cases.check(&fills).expect("no single host has all replicas").to_string());
-
+    let of_hosts = cases.clone().faults(&[FaultKind::Crash, FaultKind::Partition]);
+    of_hosts.check(&fills).expect("no single host has all replicas");
+    cases.check(&fills).expect_err("zones are lost by default");
     let outages = cases.faults(&[FaultKind::ZoneOutage]).commands(&[]).strict();
     expect![[r#"
         name: zones
@@ -84,15 +82,15 @@ fn a_generated_outage_shrinks_to_the_hosts_that_it_needs() {
         seed: 0
         cluster:
           managers:
-            - { name: manager-1, zone: az2, labels: { zone: az2 } }
+            - { name: manager-1, zone: az1, labels: { zone: az1 } }
           workers:
-            - { name: worker-1, zone: az1, labels: { zone: az1 } }
-            - { name: worker-2, zone: az1, labels: { zone: az1 } }
+            - { name: worker-1, zone: az2, labels: { zone: az2 } }
+            - { name: worker-2, zone: az2, labels: { zone: az2 } }
         timeline:
           - at: 0s
             docker:
               - service create -d --name app-1 --replicas 1 app
-          - { at: 5s, fault: { crash: az1, for: 16s } }
+          - { at: 5s, fault: { crash: az2, for: 16s } }
         until: 141s
         counterexample: { claim: "at most one node is down", at: 20.478957527s }
     "#]]

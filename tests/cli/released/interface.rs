@@ -1,12 +1,12 @@
 //! Today's program has the commands, flags, exit codes, routes and keys of each release.
-use std::collections::HashMap;
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
 use serde_json::Value;
 
 use super::pins::{Items, add_keys, check_commands};
-use super::{PINNED, stored};
+use super::{PINNED, state_ties_by_id, stored};
 use crate::common::as_typed::{command, run};
 use crate::common::{files, finish, folder};
 
@@ -24,7 +24,11 @@ fn commands_keep_their_flags() {
 
 #[test]
 fn commands_keep_their_exit_codes_and_keys_and_stored_files_their_results() {
-    let folders = HashMap::from(PINNED.map(|release| (release, stored(release, "commands"))));
+    let folders = BTreeMap::from(PINNED.map(|release| (release, stored(release, "commands"))));
+    for folder in folders.values() {
+        state_ties_by_id(folder);
+        state_ties_by_id(&folder.join("library"));
+    }
     check_commands("commands.txt", |release, call| {
         let folder = &folders[release];
         let _ = fs::remove_dir_all(folder.join("out"));

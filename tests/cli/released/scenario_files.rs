@@ -5,6 +5,7 @@ use std::path::Path;
 
 use scenarios::runner::{self, NoRunObserver, RunOptions, Verdict};
 use scenarios::{Scenario, ScenarioOptions};
+use sim_core::model::setup::Ties;
 use test_each_file::test_each_path;
 
 use super::corrected::assert_listed;
@@ -24,7 +25,12 @@ fn is_read(file: &Path) {
 }
 
 fn does_what_it_expects(file: &Path) {
-    let outcome = runner::run(&parsed(file), RunOptions::default(), &mut NoRunObserver);
+    // The upgrade step for a file whose expectations name hosts.
+    let mut scenario = parsed(file);
+    if !fs::read_to_string(file).is_ok_and(|text| text.contains("ties: ")) {
+        scenario.setup.settings.ties = Ties::ById;
+    }
+    let outcome = runner::run(&scenario, RunOptions::default(), &mut NoRunObserver);
     let path = file.to_string_lossy().replace('\\', "/");
     let (_, name) = path.rsplit_once("tests/compat/").expect("the file is in this package");
     let failed = || outcome.judgements.iter().filter(|judgement| judgement.verdict == Verdict::Failed);

@@ -17,7 +17,7 @@ use crate::common::run;
 
 /// The update is rolled back, unless the leader is lost while the last slot is replaced.
 const BAD_RELEASE: &str = "name: bad
-cluster: { managers: 3, workers: 3 }
+cluster: { managers: 3, workers: 3, settings: { ties: by-id } }
 images: { 'app:2': { exit: { after: 2s, code: 1 } } }
 until: 250s
 expect: [{ at: 250s, service: web, running: { min: 4 } }]
@@ -27,7 +27,7 @@ timeline:
 ";
 
 const SCALED: &str = "name: scaled
-cluster: { managers: 3, workers: 2 }
+cluster: { managers: 3, workers: 2, settings: { ties: by-id } }
 expect: [{ at: 300s, service: web, running: { min: 1 } }]
 timeline:
   - { at: 0s, docker: service create -d --name web --constraint node.role==worker app }
@@ -81,7 +81,7 @@ fn a_narrow_window_is_found_although_another_fault_breaks_the_same_expectation()
            swarm-sim run storms/2-bad.yaml
 
         Tried 90 single faults at 2 moments and 322 timed crashes.
-        Tasks ran in 412 of 412 cases (8158 placed), and were hit by a fault or command in 186. Took effect:
+        Tasks ran in 412 of 412 cases (8152 placed), and were hit by a fault or command in 186. Took effect:
         crash in 346, stop in 12, kill in 12, freeze in 12, cut in 12, kill_task in 4, update in 2, drain in
         12.
         The single faults began at 3 s and 32 s.
@@ -241,7 +241,7 @@ fn a_fork_runs_exactly_like_the_file_of_its_case() {
 
 /// Its gossip and its proxy are left out of the forks that judge survival.
 const ROUTED: &str = "name: routed
-cluster: { managers: 3, workers: 3 }
+cluster: { managers: 3, workers: 3, settings: { ties: by-id } }
 images: { traefik: { proxy: traefik } }
 until: 40s
 timeline:
@@ -330,7 +330,7 @@ fn a_test_in_rust_finds_the_window_unless_it_spares_managers() {
         The added step is harmful at all 6 moments tried from 32.104 s to 32.794 s; harmless at 32.102988 s and 32.825 s.
         The smallest scenario that shows it:
         name: bad
-        cluster: { managers: 3, workers: 3 }
+        cluster: { managers: 3, workers: 3, settings: { ties: by-id } }
         images: { 'app:2': { exit: { after: 2s, code: 1 } } }
         until: 250s
         expect: [{ at: 250s, service: web, running: { min: 4 } }]

@@ -31,7 +31,7 @@ expect:
     let line = "idle.yaml --faults freeze,zone --runs 6";
     expect![[r#"
         No failure of idle.yaml in 4 single faults at 2 moments and 2 of 18 pairs. But 5 items were not
-        tested, which would fail with --strict.
+        tested, so the search fails.
 
         2 expectations held in all of them.
         Tasks ran in 6 of 6 cases (15 placed), and were hit by a fault or command in 6. Took effect: freeze
@@ -47,7 +47,7 @@ expect:
                     that time. Let the window cover an update that replaces tasks.
         The single faults began at 3 s and 10 s.
         Each fault is repaired. With another placement of the tasks, other hosts can matter.
-        exit 0
+        exit 1
     "#]]
     .assert_eq(&storm(&folder, line));
     assert!(storm(&folder, &format!("{line} --strict")).ends_with("exit 1\n"));
@@ -84,17 +84,17 @@ fn a_search_that_reaches_everything_passes_with_strict() {
 }
 
 #[test]
-fn a_zone_is_lost_only_on_request() {
+fn declared_zones_are_lost_by_default() {
     let folder = with_file("storm-zones", "zones.yaml", ZONES);
-    let printed = storm(&folder, "zones.yaml --runs 1");
-    assert!(printed.contains("Not tried: the outage of a whole zone (--faults zone)."), "{printed}");
+    let printed = storm(&folder, "zones.yaml --runs 40");
+    assert!(printed.contains("zone a (a1 and a2) loses power"), "{printed}");
     expect![[r#"
         One fault is enough to break zones.yaml.
 
         1. web is down for 61 s
            if:    at 3 s: zone a (a1 and a2) loses power for 60 s
            why:   no replica of web serves, because of the crash of a1 and a2 at 3 s; the managers need time
-                  to notice that web has lost its task on a2
+                  to notice that web has lost its task on a1
            swarm-sim run storms/1-zones.yaml
 
         Tried 3 single faults at 1 moment. 1 other check held in all of them.

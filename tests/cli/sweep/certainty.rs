@@ -8,9 +8,9 @@ use crate::common::{folder, run};
 /// By ID, the only replica is never on the host that crashes.
 const ONE_REPLICA: &str = r#"name: one-replica
 params: { replicas: 1 }
-cluster: { managers: 1, workers: 2 }
+cluster: { managers: 1, workers: 2, settings: { ties: by-id } }
 timeline:
-  - { at: 0s, docker: "service create --name db --replicas ${replicas} -p 5432:5432 postgres" }
+  - { at: 0s, docker: "service create --name db --replicas ${replicas} -p 5432:5432 shop/db" }
   - { at: 20s, traffic: { name: users, to: "db:5432", through: [manager-1], rate: 2/s, for: 20s } }
   - { at: 30s, fault: { crash: worker-1 } }
 until: 60s
@@ -64,7 +64,7 @@ fn the_first_line_has_the_pass_rate_with_random_ties() {
     assert_eq!(printed(&folder, "sweep --merge p"), plain);
 
     let compared = printed(&folder, "compare s.yaml replicas=3 --seeds 0..20");
-    assert!(compared.starts_with(&format!("{AT_RANDOM}: passed {rate} and ")), "{compared}");
+    assert!(compared.starts_with(&format!("{AT_RANDOM}: expectations hold {rate} and ")), "{compared}");
     for other in ["replicas=3 --ties seeded", "settings.ties=seeded"] {
         assert!(!printed(&folder, &format!("compare s.yaml {other} --seeds 0..6")).contains(AT_RANDOM));
     }
@@ -85,7 +85,7 @@ fn without_expectations_the_first_line_has_the_harm_with_random_ties() {
 
 #[test]
 fn only_the_first_seeds_are_run_twice_also_in_shards() {
-    let text = "{ name: a, cluster: { managers: 1 }, until: 2s, timeline: [{ at: 0s, docker: service create -d web }] }";
+    let text = "{ name: a, cluster: { managers: 1, settings: { ties: by-id } }, until: 2s, timeline: [{ at: 0s, docker: service create -d web }] }";
     let folder = with_file("sweep-ties-sample", text);
     let whole = printed(&folder, "sweep s.yaml --seeds 10..220 --out o");
     assert!(whole.contains("Only the first 200 seeds were also run with random ties."), "{whole}");

@@ -6,7 +6,7 @@ use super::file;
 use crate::common::{ProgramOutput, command, files, finish, folder, run};
 
 const CRASH: &str = r#"name: crash
-params: { t: 10s, note: none }
+params: { t: 10s }
 cluster: { managers: 1, workers: 2 }
 timeline:
   - { at: 0s, docker: "service create -d --name web --replicas 3 nginx" }
@@ -241,14 +241,15 @@ fn a_released_folder_of_a_built_in_scenario_is_run_again_although_its_text_has_c
 fn the_time_of_a_fault_can_have_thousands_of_values() {
     let folder = with_scenario("sweep-deep");
     put(&folder, "s.yaml", &CRASH.replace("until: 60s", "until: 12s").replace("at: 60s", "at: 5s"));
-    let ran = sweep(&folder, "s.yaml --seeds 0..1 --vary t=10s..11s/1ms --ties by-id");
+    let ran = sweep(&folder, "s.yaml --seeds 0..1 --vary t=10s..11s/1ms --fail-on expectations");
     assert!(ran.stdout.starts_with("All 1001 runs meet"), "{}", ran.stderr);
 }
 
 #[test]
 fn control_characters_are_escaped_and_paths_are_quoted() {
     let folder = with_scenario("sweep-text");
-    let vary = ["--vary", "note=a\u{1b}[31m<b>,c\nd\u{ffff}", "--vary", "t=10s,59s"];
+    put(&folder, "s.yaml", &CRASH.replace("t: 10s", "t: 10s, note: none"));
+    let vary = ["--no-strict", "--vary", "note=a\u{1b}[31m<b>,c\nd\u{ffff}", "--vary", "t=10s,59s"];
     let ran =
         run(&folder, &[&["sweep", "s.yaml", "--seeds", "0..2", "--out", "my runs"], &vary[..]].concat());
     assert!(
@@ -310,7 +311,7 @@ fn too_many_runs_are_refused_at_once() {
         "sweep s.yaml --seeds 0..10000000000",
         "sweep --storms --seeds 0..10000000000 --plan p",
         "sweep s.yaml --seeds 0..100000 --vary t=1s..200s",
-        "sweep s.yaml --vary t=1s..2000s --vary note=1..2000",
+        "sweep s.yaml --vary t=1s..2000s --vary settings.history=1..2000",
         "survive s.yaml --seeds 0..1000 --orders 1000000",
     ] {
         assert_says(&run(&folder, &arguments.split(' ').collect::<Vec<_>>()), 2, "the maximum number of");

@@ -120,7 +120,7 @@ fn size_stops_at_an_obstacle_that_is_not_room() {
     }
     expect![[r#"
         1 tried: "when worker-1 fails, no node can take shop_db: worker-1 is down, drained or paused, and its constraints exclude other nodes; shop_web is then without shop_db"
-        1 tried: "when manager-1 fails, shop_db starts elsewhere without its data; shop_web is then without the data of shop_db"
+        1 tried: "when worker-1 fails, shop_db starts elsewhere without its data; shop_web is then without the data of shop_db"
         1 tried: "shop_db exits because it cannot read or initialize its data"
         1 tried: "the program of shop_proxy exits with code 1"
         1 tried: "no node can take shop_big: its reservation does not fit on the 4 eligible nodes"

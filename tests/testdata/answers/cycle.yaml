@@ -1,5 +1,5 @@
 name: mail-health-dns
-cluster: { managers: [m1] }
+cluster: { managers: [m1], settings: { ties: by-id } }
 images:
   example/nginx: { health: {}, needs: [{to: admin, else: wait}, {to: antispam, else: wait}, {to: webmail, else: wait}] }
   example/admin: { health: {}, needs: [{to: redis, else: wait}, {to: front, else: wait}] }

@@ -1,5 +1,5 @@
 name: idle-connections
-cluster: { managers: 3, workers: 2 }
+cluster: { managers: 3, workers: 2, settings: { ties: by-id } }
 timeline:
   - at: 0s
     docker:

@@ -1,5 +1,5 @@
 name: keepalive-one-replica
-cluster: { managers: 1, workers: 2 }
+cluster: { managers: 1, workers: 2, settings: { ties: by-id } }
 images:
   example/gateway: { server: { calls: [ { to: "nodeinfo:8080", keep_alive: true } ] } }
   example/nodeinfo: { server: { takes: 50ms } }

@@ -1,6 +1,6 @@
 name: left-and-off
 about: A manager that has left does not come back when its host is started, and no command gets through without it.
-cluster: { managers: [m1, m2] }
+cluster: { managers: [m1, m2], settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: service create --name web nginx }
   - { at: 20s, on: m2, docker: swarm leave --force }

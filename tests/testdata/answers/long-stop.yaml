@@ -1,5 +1,5 @@
 name: long-stop-overlap
-cluster: { managers: 1, workers: 2 }
+cluster: { managers: 1, workers: 2, settings: { ties: by-id } }
 images:
   batch: { stop: 40m }
 timeline:

@@ -1,5 +1,5 @@
 name: quorum-then-need
-cluster: { managers: 1, workers: 1 }
+cluster: { managers: 1, workers: 1, settings: { ties: by-id } }
 images: { app: { needs: ["db:5432"] } }
 timeline:
   - at: 0s

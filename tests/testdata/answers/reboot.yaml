@@ -1,5 +1,5 @@
 name: on-failure-reboot
-cluster: { managers: [m1] }
+cluster: { managers: [m1], settings: { ties: by-id } }
 timeline:
   - at: 0s
     docker: stack deploy -c - shop
@@ -16,3 +16,4 @@ timeline:
   - { at: 30s, traffic: { name: users, to: "shop_web:443", through: [m1], rate: 1/s } }
   - { at: 60s, fault: { reboot: m1 } }
 until: 6m
+images: { redis: {} }

@@ -1,5 +1,5 @@
 name: removed-stack
-cluster: {managers: 1, workers: 1}
+cluster: {managers: 1, workers: 1, settings: {ties: by-id}}
 images: { app: { stop: 8s } }
 timeline:
   - { at: 0s, docker: "stack deploy -c - s", input: &f "services: {web: {image: app}}" }

@@ -1,6 +1,6 @@
 # Requests that take a minute are cut off by an update, long after they were sent.
 name: slow-requests
-cluster: { managers: 1 }
+cluster: { managers: 1, settings: { ties: by-id } }
 images: { export: { on_stop: die, server: { ports: [8080], takes: 60s } } }
 timeline:
   - { at: 0s, docker: service create --name export --replicas 2 -p 8080:8080 export }

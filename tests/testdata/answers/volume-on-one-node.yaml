@@ -1,5 +1,5 @@
 name: volume-on-one-node
-cluster: { managers: 1, workers: 2 }
+cluster: { managers: 1, workers: 2, settings: { ties: by-id } }
 timeline:
   - at: 0s
     docker:

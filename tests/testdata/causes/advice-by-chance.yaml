@@ -1,6 +1,6 @@
 name: advice-by-chance
 about: With a second replica, any further change can save one more request by chance.
-cluster: { managers: [m1], workers: [w1, w2, w3] }
+cluster: { managers: [m1], workers: [w1, w2, w3], settings: { ties: by-id } }
 until: 200s
 timeline:
   - { at: 0s, docker: "network create -d overlay n" }

@@ -1,6 +1,6 @@
 name: advice-shifts-a-crash
 about: With start-first, a release that exits merely does so earlier.
-cluster: { managers: [m1], workers: [w1] }
+cluster: { managers: [m1], workers: [w1], settings: { ties: by-id } }
 images: { "web:2": { exit: { code: 1, after: 20s } } }
 timeline:
   - { at: 1s, docker: "service create -d --name web -p 80:80 web:1" }

@@ -1,6 +1,6 @@
 # No requests show it, but web cannot reach db.
 name: call-without-a-network
-cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3]}
+cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3], settings: {ties: by-id}}
 images: {pg: {data: {volumes: [/var/lib/postgresql/data], second_writer: damages, reads: same_major}}, app: {server: {calls: ["db:5432"]}}}
 until: 240s
 timeline:

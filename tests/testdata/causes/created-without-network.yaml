@@ -1,6 +1,6 @@
 name: created-without-network
 about: A service is removed, and created again without its network.
-cluster: { managers: [m1], workers: [w1] }
+cluster: { managers: [m1], workers: [w1], settings: { ties: by-id } }
 images:
   web: { server: { calls: ["api:80"] } }
 timeline:

@@ -1,6 +1,6 @@
 name: fails-anyway
 about: The program listens on another port, so the requests that a crash and an update cost would fail anyway.
-cluster: { managers: [m1], workers: [w1] }
+cluster: { managers: [m1], workers: [w1], settings: { ties: by-id } }
 images:
   web: { server: { ports: [3000] } }
 timeline:

@@ -1,6 +1,6 @@
 # The task that waits is no further replica.
 name: global-service-waits-for-its-port
-cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3]}
+cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3], settings: {ties: by-id}}
 until: 170s
 timeline:
   - {at: 0s, docker: "network create -d overlay n"}

@@ -1,6 +1,6 @@
 name: harmless-update
 about: The program leaks memory from the start. An update only sets a variable.
-cluster: { managers: [m1], workers: [w1, w2] }
+cluster: { managers: [m1], workers: [w1, w2], settings: { ties: by-id } }
 images: { web: { memory: { start: 100M, grows: 2M/s } } }
 timeline:
   - { at: 0s, docker: "service create -d --name web -p 80:80 --limit-memory 256M web" }

@@ -1,6 +1,6 @@
 # Only w2 still refuses requests. w1 did so once, during the update.
 name: host-port-of-one-node
-cluster: {managers: [m1,m2,m3], workers: [{name: w1, labels: {db: "y"}},w2,w3]}
+cluster: {managers: [m1,m2,m3], workers: [{name: w1, labels: {db: "y"}},w2,w3], settings: {ties: by-id}}
 until: 200s
 timeline:
   - { at: 0s, docker: "network create -d overlay n" }

@@ -1,6 +1,6 @@
 name: late-neighbour
 about: A service that is created later fills the memory of the hosts.
-cluster: { managers: [{ name: m1, availability: drain }], workers: [w1, w2, w3] }
+cluster: { managers: [{ name: m1, availability: drain }], workers: [w1, w2, w3], settings: { ties: by-id } }
 images: { web: { memory: 5G }, hog: { memory: { start: 100M, grows: 200M/s, up_to: 4G } } }
 timeline:
   - { at: 1s, docker: "service create -d --name web -p 80:80 web" }

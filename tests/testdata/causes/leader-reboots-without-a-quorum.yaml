@@ -1,6 +1,6 @@
 # The quorum is gone before the leader reboots.
 name: leader-reboots-without-a-quorum
-cluster: {managers: 3, workers: [w1, w2]}
+cluster: {managers: 3, workers: [w1, w2], settings: {ties: by-id}}
 images: {}
 until: 150s
 timeline:

@@ -1,6 +1,6 @@
 # The second reboot of a locked manager changes nothing.
 name: locked-manager-reboots-again
-cluster: {managers: 3, workers: [w1, w2]}
+cluster: {managers: 3, workers: [w1, w2], settings: {ties: by-id}}
 images: {}
 until: 150s
 timeline:

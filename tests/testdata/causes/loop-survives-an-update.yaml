@@ -1,6 +1,6 @@
 # A new variable does not cure a program that exits.
 name: loop-survives-an-update
-cluster: {managers: [{name: m1, availability: drain},{name: m2, availability: drain},{name: m3, availability: drain}], workers: [w1,w2,w3], shared_folders: [/mnt/nfs]}
+cluster: {managers: [{name: m1, availability: drain},{name: m2, availability: drain},{name: m3, availability: drain}], workers: [w1,w2,w3], shared_folders: [/mnt/nfs], settings: {ties: by-id}}
 images: {'app:2': {exit: {code: 1, after: 15s}}}
 until: 180s
 timeline:

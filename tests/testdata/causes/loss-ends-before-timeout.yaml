@@ -1,6 +1,6 @@
 # The packet loss is over when the client gives up.
 name: loss-ends-before-timeout
-cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3]}
+cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3], settings: {ties: by-id}}
 seed: 2
 until: 185s
 timeline:

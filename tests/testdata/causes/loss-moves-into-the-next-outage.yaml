@@ -1,6 +1,6 @@
 # A second replica only delays the loss of the update, so it is not advised.
 name: loss-moves-into-the-next-outage
-cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3]}
+cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3], settings: {ties: by-id}}
 images: {pg: {data: {volumes: [/var/lib/postgresql/data], second_writer: damages, reads: same_major}}, app: {needs: ["db:5432"]}}
 until: 200s
 timeline:

@@ -1,6 +1,6 @@
 # With start-first, the host port is taken and the update never gets on.
 name: no-advice-that-blocks-the-update
-cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3]}
+cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3], settings: {ties: by-id}}
 until: 170s
 timeline:
   - {at: 0s, docker: "network create -d overlay n"}

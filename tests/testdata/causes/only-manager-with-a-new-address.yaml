@@ -1,6 +1,6 @@
 # The workers look for the manager at its old address.
 name: only-manager-with-a-new-address
-cluster: {managers: [m1], workers: [w1,w2]}
+cluster: {managers: [m1], workers: [w1,w2], settings: {ties: by-id}}
 until: 200s
 timeline:
   - {at: 2s, docker: "service create -d --name web --replicas 2 -p 80:80 --constraint node.role==worker  app:1"}

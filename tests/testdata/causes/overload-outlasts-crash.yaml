@@ -1,6 +1,6 @@
 # Once the lost task is replaced, the scale-down has the blame again.
 name: overload-outlasts-crash
-cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3]}
+cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3], settings: {ties: by-id}}
 images: {app: {server: {takes: "500ms", at_once: 1, queue: 5}}}
 until: 120s
 timeline:

@@ -1,6 +1,6 @@
 name: proxy-cut
 about: The only host of a service behind Traefik is cut off.
-cluster: { managers: [m1], workers: [w1, w2] }
+cluster: { managers: [m1], workers: [w1, w2], settings: { ties: by-id } }
 images: { traefik: { like: traefik }, web: { health: { interval: 3s } } }
 timeline:
   - at: 0s

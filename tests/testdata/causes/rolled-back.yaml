@@ -1,6 +1,6 @@
 name: rolled-back
 about: A paused update is rolled back by hand.
-cluster: { managers: [{ name: m1, availability: drain }], workers: [w1, w2, w3] }
+cluster: { managers: [{ name: m1, availability: drain }], workers: [w1, w2, w3], settings: { ties: by-id } }
 images: { "web:2": { exit: { code: 1, after: 2s } } }
 timeline:
   - { at: 1s, docker: "service create -d --name web -p 80:80 --replicas 2 web:1" }

@@ -1,6 +1,6 @@
 name: separate-volumes
 about: A second replica gets an empty volume of the same name on another node.
-cluster: { managers: [m1], workers: [w1] }
+cluster: { managers: [m1], workers: [w1], settings: { ties: by-id } }
 images: { web: { data: { volumes: [/data] }, server: { listens_after: 2s } } }
 timeline:
   - { at: 0s, docker: "service create -d --name web -p 80:80 --mount source=data,target=/data web" }

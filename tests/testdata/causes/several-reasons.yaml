@@ -1,5 +1,5 @@
 name: several-reasons
-cluster: { managers: [m1], workers: [w1, w2] }
+cluster: { managers: [m1], workers: [w1, w2], settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "service create -d --name web -p 80:80 --replicas 2 --constraint node.role==worker web" }
   - { at: 10s, traffic: { name: users, to: "web:80", through: [m1], rate: 10/s, for: 60s } }

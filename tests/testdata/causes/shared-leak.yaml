@@ -1,6 +1,6 @@
 name: shared-leak
 about: Both versions leak, and the limit comes before the second one.
-cluster: { managers: [m1], workers: [w1, w2, w3] }
+cluster: { managers: [m1], workers: [w1, w2, w3], settings: { ties: by-id } }
 images: { app: {memory: {start: 100M, grows: 4M/s}} }
 until: 200s
 timeline:

@@ -1,6 +1,6 @@
 name: slow-leader
 about: The crash of a worker brings the write that a leader with a slow disk does not survive.
-cluster: { managers: [m1, m2, m3], workers: [w1, w2, w3] }
+cluster: { managers: [m1, m2, m3], workers: [w1, w2, w3], settings: { ties: by-id } }
 until: 200s
 timeline:
   - { at: 0s, docker: "network create -d overlay n" }

@@ -1,6 +1,6 @@
 name: slow-release
 about: Only the new version starts slowly.
-cluster: { managers: [m1, m2, m3], workers: [w1, w2] }
+cluster: { managers: [m1, m2, m3], workers: [w1, w2], settings: { ties: by-id } }
 images: { "web:2": { server: { listens_after: 15s } } }
 timeline:
   - { at: 0s, docker: "service create -d --name web --replicas 2 -p 80:80 web:1" }

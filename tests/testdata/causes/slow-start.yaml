@@ -1,7 +1,7 @@
 name: slow-start
 about: A program needs time to listen and has no health check. Its update loses requests; with a health check it loses none.
 params: { boot: 25s, check: "" }
-cluster: { managers: [manager-1], workers: [w1, w2] }
+cluster: { managers: [manager-1], workers: [w1, w2], settings: { ties: by-id } }
 images: { web: { server: { listens_after: "${boot}" } } }
 timeline:
   - { at: 0s, docker: "service create -d --name web --replicas 2 -p 8080:8080 ${check} web:1" }

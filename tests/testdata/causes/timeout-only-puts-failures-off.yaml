@@ -1,6 +1,6 @@
 # With a longer timeout, requests would still wait at the end, so it is not advised.
 name: timeout-only-puts-failures-off
-cluster: {managers: [m1,m2,m3], workers: [{name: w1, labels: {db: y}},w2,w3], shared_folders: [/nfs]}
+cluster: {managers: [m1,m2,m3], workers: [{name: w1, labels: {db: y}},w2,w3], shared_folders: [/nfs], settings: {ties: by-id}}
 images: {web: {server: {takes: 500ms, at_once: 1}}}
 until: 180s
 timeline:

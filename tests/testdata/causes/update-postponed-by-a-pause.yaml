@@ -1,6 +1,6 @@
 # The last request is lost to the update, not to the pause.
 name: update-postponed-by-a-pause
-cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3]}
+cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3], settings: {ties: by-id}}
 until: 180s
 timeline:
 - {at: 0s, docker: "network create -d overlay n"}

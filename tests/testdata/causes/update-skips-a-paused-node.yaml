@@ -1,6 +1,6 @@
 # The update completes, but w2 keeps the old image.
 name: update-skips-a-paused-node
-cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3]}
+cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3], settings: {ties: by-id}}
 until: 180s
 timeline:
   - {at: 0s, docker: ["network create -d overlay n", "service create -d --name web --network n --constraint node.role==worker --mode global -p mode=host,published=80,target=80 web:1"]}

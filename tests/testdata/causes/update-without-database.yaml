@@ -1,6 +1,6 @@
 name: update-without-database
 about: A harmless update meets a database that a crash has taken away.
-cluster: { managers: [{ name: m1, availability: drain }], workers: [w1, w2, w3] }
+cluster: { managers: [{ name: m1, availability: drain }], workers: [w1, w2, w3], settings: { ties: by-id } }
 images: { web: { needs: ["db:5432"], server: { calls: ["db:5432"] } } }
 timeline:
   - { at: 0s, docker: network create -d overlay net }

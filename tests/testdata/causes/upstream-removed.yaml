@@ -1,6 +1,6 @@
 # A proxy still has the address of a removed service.
 name: upstream-removed
-cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3]}
+cluster: {managers: [m1,m2,m3], workers: [w1,w2,w3], settings: {ties: by-id}}
 images: {nginx: {proxy: {kind: nginx, resolve: 2s, to: "api:80"}}}
 until: 185s
 timeline:

@@ -1,6 +1,6 @@
 name: closed-ports-in-update
 about: The firewall of the only worker closes the ports of overlay networks.
-cluster: { managers: [m1], workers: [w1] }
+cluster: { managers: [m1], workers: [w1], settings: { ties: by-id } }
 timeline:
   - { at: 0s, fault: { block: [w1, all], port: [7946, 4789] } }
   - at: 1s

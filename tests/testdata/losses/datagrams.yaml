@@ -1,6 +1,6 @@
 name: datagrams
 about: Lost requests over UDP.
-cluster: { managers: 1, workers: 2 }
+cluster: { managers: 1, workers: 2, settings: { ties: by-id } }
 images:
   dns: { server: { ports: [53/udp], takes: 100ms } }
 timeline:

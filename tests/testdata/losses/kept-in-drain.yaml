@@ -1,6 +1,6 @@
 name: kept-in-drain
 about: A node is drained whose program finishes its requests, while clients keep their connections.
-cluster: { managers: 1, workers: 2 }
+cluster: { managers: 1, workers: 2, settings: { ties: by-id } }
 images: { api: { server: { takes: 1s }, stop: 10s } }
 timeline:
   - { at: 0s, docker: "service create -d --name web --replicas 3 --stop-grace-period 60s --publish 80:80 api:1" }

@@ -1,6 +1,6 @@
 name: killed
 about: Tasks become unhealthy, and one is killed.
-cluster: { managers: 1, workers: 2 }
+cluster: { managers: 1, workers: 2, settings: { ties: by-id } }
 images: { web: { health: { after: 1s, until: 20s, interval: 1s, retries: 3 }, server: { takes: 300ms } } }
 timeline:
   - { at: 0s, docker: "service create -d --name web --replicas 2 --publish 8080:80 web:1" }

@@ -1,6 +1,6 @@
 name: port-at-that-time
 about: A node leaves the swarm, and later the service no longer publishes its port.
-cluster: { managers: 1, workers: 4 }
+cluster: { managers: 1, workers: 4, settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "service create -d --name web --replicas 2 --publish 8080:80 --constraint node.role==worker web:1" }
   - { at: 10s, traffic: { name: users, to: "web:8080", through: all, rate: 50/s, for: 80s } }

@@ -1,6 +1,6 @@
 # Caddy hears of the update from its engine, but not of the end of a task on another node.
 name: proxy-caddy
-cluster: { managers: [ m1 ], workers: [ w1 ] }
+cluster: { managers: [ m1 ], workers: [ w1 ], settings: { ties: by-id } }
 images: { caddy: { proxy: caddy } }
 timeline:
   - at: 0s

@@ -1,5 +1,5 @@
 name: proxy-crash
-cluster: { managers: [ m1 ], workers: [ w1, w2 ] }
+cluster: { managers: [ m1 ], workers: [ w1, w2 ], settings: { ties: by-id } }
 images: { traefik: { proxy: { kind: traefik, poll_at: 45s } } }
 timeline:
   - at: 0s

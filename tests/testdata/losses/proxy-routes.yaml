@@ -1,6 +1,6 @@
 # Traefik 2 as many stacks have it: redirection to HTTPS, a constraint, lists of hosts, and nginx behind it.
 name: proxy-routes
-cluster: { managers: 1, workers: 1 }
+cluster: { managers: 1, workers: 1, settings: { ties: by-id } }
 images:
   traefik: { proxy: traefik }
   front: { proxy: { kind: nginx, resolve: 5s, routes: [ { path: /api, to: "api:80" } ] } }

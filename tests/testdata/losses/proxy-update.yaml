@@ -1,6 +1,6 @@
 # The poll falls just after the new task would run with start-first, which must not be advised for that.
 name: proxy-update
-cluster: { managers: 1, workers: 1 }
+cluster: { managers: 1, workers: 1, settings: { ties: by-id } }
 images: { traefik: { proxy: { kind: traefik, poll_at: 32s } } }
 timeline:
   - at: 0s

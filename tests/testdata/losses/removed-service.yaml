@@ -1,6 +1,6 @@
 name: removed-service
 about: A service is updated, scaled and removed.
-cluster: { managers: 1, workers: 2 }
+cluster: { managers: 1, workers: 2, settings: { ties: by-id } }
 images: { web: { server: { takes: 3s } } }
 timeline:
   - { at: 0s, docker: "service create -d --name web --replicas 1 --publish 8080:80 web:1" }

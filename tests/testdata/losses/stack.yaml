@@ -1,6 +1,6 @@
 name: stack
 about: An update of a stack loses requests, and the advice names keys of its file.
-cluster: { managers: 1, workers: 3 }
+cluster: { managers: 1, workers: 3, settings: { ties: by-id } }
 images: { shop/web: { server: { listens_after: 5s } } }
 timeline:
   - at: 0s

@@ -1,6 +1,6 @@
 name: stale-twice
 about: Twice, a node keeps an unreachable backend for a while.
-cluster: { managers: 1, workers: 2 }
+cluster: { managers: 1, workers: 2, settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "service create -d --name web --replicas 2 --constraint node.role==worker --publish 8080:80 web:1" }
   - { at: 10s, traffic: { name: users, to: "web:8080", through: manager-1, rate: 4/s, for: 190s, connect_timeout: 1s } }

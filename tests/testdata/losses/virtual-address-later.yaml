@@ -1,6 +1,6 @@
 name: virtual-address-later
 about: A service changes from DNS round robin to a virtual address.
-cluster: { managers: 1, workers: 3 }
+cluster: { managers: 1, workers: 3, settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: ["network create -d overlay n", "service create -d --name web --network n --replicas 1 web:1",
    "service create -d --name api --network n --replicas 3 --endpoint-mode dnsrr api:1"]}

@@ -7,7 +7,7 @@ timeline:
   - at: 1s
     docker:
       - network create --driver overlay --subnet 10.0.9.0/24 --opt encrypted secure
-      - service create --name db --network secure --constraint node.hostname==node1 mysql
+      - service create --name db --network secure --constraint node.hostname==node1 shop/db
       - service create --name app --network secure --constraint node.hostname==node2 app
   - { at: 20s, traffic: { name: queries, from: app, to: "db:3306", rate: 2/s, for: 60s } }
   - { at: 50s, fault: { heal: [ node1, node2 ] } }

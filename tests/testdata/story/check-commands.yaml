@@ -1,6 +1,6 @@
 # The commands of checks are not carried out, but the story says that these could not pass.
 name: check-commands
-cluster: { managers: [ m1 ], workers: 0 }
+cluster: { managers: [ m1 ], workers: 0, settings: { ties: by-id } }
 timeline:
   - at: 0s
     docker: "stack deploy -c - pair"

@@ -1,6 +1,6 @@
 # A health check that asks the database takes its own service down when the database is lost.
 name: check-loses-its-need
-cluster: { managers: [ m1 ], workers: [ w1, w2 ] }
+cluster: { managers: [ m1 ], workers: [ w1, w2 ], settings: { ties: by-id } }
 images:
   web: { health: { interval: 2s, timeout: 1s, needs: [ "db:5432" ] } }
 timeline:

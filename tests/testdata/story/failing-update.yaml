@@ -2,7 +2,7 @@
 # comes after the failure. A second change clears the status of the previous update, which explains nothing. Ended tasks
 # do not have to stop when their service is removed. Requests to a failed program have no other reason.
 name: failing-update
-cluster: { managers: 1, workers: 3 }
+cluster: { managers: 1, workers: 3, settings: { ties: by-id } }
 images:
   "app:2": { exit: { code: 1, after: 2s } }
 timeline:

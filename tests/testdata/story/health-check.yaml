@@ -1,6 +1,6 @@
 # The program itself is the reason why it is unhealthy, whatever started it.
 name: health-check
-cluster: { managers: 1, workers: 2 }
+cluster: { managers: 1, workers: 2, settings: { ties: by-id } }
 images:
   api: { health: { after: 3s, until: 40s } }
 timeline:

@@ -1,6 +1,6 @@
 # The tasks of a job follow each other; a task completes by itself.
 name: job
-cluster: { managers: 1, workers: 1 }
+cluster: { managers: 1, workers: 1, settings: { ties: by-id } }
 images:
   job: { exit: { code: 0, after: 10s } }
 timeline:

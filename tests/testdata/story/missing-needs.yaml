@@ -1,6 +1,6 @@
 # Each reason for which a need is not met at the start.
 name: missing-needs
-cluster: { managers: [ m1 ], workers: [ w1 ] }
+cluster: { managers: [ m1 ], workers: [ w1 ], settings: { ties: by-id } }
 images:
   db: { server: { ports: [ 5432 ], listens_after: 8s } }
   typo: { needs: [ { to: "dv:5432", else: wait } ] }

@@ -1,6 +1,6 @@
 # The score decides who is killed, also while the engine is down. A frozen host catches up when it resumes.
 name: oom-victims
-cluster: { managers: [ { name: m1, availability: drain } ], workers: [ { name: w1, memory: 1g } ] }
+cluster: { managers: [ { name: m1, availability: drain } ], workers: [ { name: w1, memory: 1g } ], settings: { ties: by-id } }
 images:
   large: { memory: 600M }
   small: { memory: 100M }

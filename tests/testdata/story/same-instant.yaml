@@ -1,6 +1,6 @@
 name: same-instant
 about: Commands with the same time run concurrently, so one does not find the objects that another one creates.
-cluster: { managers: 1, workers: 1 }
+cluster: { managers: 1, workers: 1, settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "network create -d overlay back" }
   - { at: 0s, docker: "service create --detach --name api --network back nginx" }

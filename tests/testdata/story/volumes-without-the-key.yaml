@@ -3,6 +3,7 @@ about: Notes on volumes need no key, and only come where a replica leaves someth
 cluster:
   managers: [ { name: m1, availability: drain } ]
   workers: [ w1, { name: w2, availability: pause } ]
+  settings: { ties: by-id }
 timeline:
   - { at: 0s, docker: "service create -d --name db --update-order start-first --mount src=dbdata,dst=/data db" }
   - { at: 1s, docker: "service create -d --name files --mount type=bind,src=/srv/files,dst=/files files" }

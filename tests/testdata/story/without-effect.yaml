@@ -1,6 +1,6 @@
 # Faults that do not change anything.
 name: without-effect
-cluster: { managers: 1, workers: [ { name: w1, zone: az1 }, { name: w2, zone: az2 } ] }
+cluster: { managers: 1, workers: [ { name: w1, zone: az1 }, { name: w2, zone: az2 } ], settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "service create --detach --name web nginx" }
   - { at: 10s, fault: { kill_task: web.1 } }

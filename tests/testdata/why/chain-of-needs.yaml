@@ -1,5 +1,5 @@
 name: chain-of-needs
-cluster: { managers: 1, workers: 1 }
+cluster: { managers: 1, workers: 1, settings: { ties: by-id } }
 images: { nginx: { needs: [kimai] }, kimai: { needs: [{to: "sqldb:3306", else: wait}], health: {interval: 5s} }, mysql: { like: mysql, memory: 500M } }
 timeline:
   - at: 0s

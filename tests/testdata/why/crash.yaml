@@ -1,6 +1,6 @@
 name: crash
 about: Requests go to a task on a host without power, through a host whose engine restarts later.
-cluster: { managers: 1, workers: 3 }
+cluster: { managers: 1, workers: 3, settings: { ties: by-id } }
 images: { web: { server: { takes: 300ms } } }
 timeline:
   - { at: 0s, docker: "service create --detach --name web --replicas 3 --publish 8080:80 web:1" }

@@ -1,6 +1,6 @@
 name: full-network
 about: A network with room for five addresses. When the task of `shop` is replaced, another service takes the address that its node needs.
-cluster: { managers: [ m1 ], workers: [ w1 ] }
+cluster: { managers: [ m1 ], workers: [ w1 ], settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "network create -d overlay --subnet 10.50.0.0/29 small" }
   - { at: 1s, docker: "service create --detach --name shop --network small nginx" }

@@ -1,5 +1,5 @@
 name: job
-cluster: { managers: 1, workers: 2 }
+cluster: { managers: 1, workers: 2, settings: { ties: by-id } }
 images:
   backup: { exit: { code: 0, after: 20s } }
 timeline:

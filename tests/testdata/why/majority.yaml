@@ -1,6 +1,6 @@
 name: majority
 seed: 2
-cluster: { managers: 3, workers: 2 }
+cluster: { managers: 3, workers: 2, settings: { ties: by-id } }
 timeline:
   - at: 0s
     id: deploy

@@ -1,6 +1,6 @@
 name: many
 about: The only task of a service is killed again and again.
-cluster: { managers: 1, workers: 2 }
+cluster: { managers: 1, workers: 2, settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "service create --detach --name web --publish 8080:80 web:1" }
   - { at: 10s, traffic: { name: users, to: "web:8080", through: manager-1, rate: 2/s, for: 160s, connect_timeout: 1s } }

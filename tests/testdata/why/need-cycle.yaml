@@ -1,6 +1,6 @@
 # Three programs without health checks wait for each other's ports, and a fourth waits for one of them.
 name: need-cycle
-cluster: { managers: [ m1 ], workers: [ w1 ] }
+cluster: { managers: [ m1 ], workers: [ w1 ], settings: { ties: by-id } }
 images:
   orders: { needs: [ { to: "billing:80", else: wait } ] }
   billing: { needs: [ "stock:80" ] }

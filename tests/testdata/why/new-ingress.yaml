@@ -1,5 +1,5 @@
 name: new-ingress
-cluster: { managers: 1, workers: 1 }
+cluster: { managers: 1, workers: 1, settings: { ties: by-id } }
 timeline:
   - { at: 0s, docker: "service create -d --name web -p 80:80 nginx" }
   - { at: 30s, docker: "service rm web" }

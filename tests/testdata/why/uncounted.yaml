@@ -1,6 +1,6 @@
 name: uncounted
 about: The new tasks of an update keep failing while it waits for a crashed node, and a cut interrupts one crash loop.
-cluster: { managers: 1, workers: 3 }
+cluster: { managers: 1, workers: 3, settings: { ties: by-id } }
 images:
   app: { server: { listens_after: 2s }, health: { interval: 2s } }
   "app:2": { exit: { code: 1, after: 8s } }

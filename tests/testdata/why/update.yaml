@@ -1,7 +1,7 @@
 name: update
 about: A node crashes during an update, and a later update has a broken image.
 seed: 3
-cluster: { managers: 3, workers: 3 }
+cluster: { managers: 3, workers: 3, settings: { ties: by-id } }
 images:
   bad: { exit: { code: 1, after: 2s } }
 timeline:

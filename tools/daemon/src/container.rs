@@ -9,11 +9,10 @@ use docker_api::{
 };
 use serde_json::{Map, Value, json};
 use sim_core::View;
-use sim_core::client::programs::command_line;
-use sim_core::client::{
-    ContainerDetails, ContainerEndpoint, exposed_ports, full_command, has_terminal, with_digest,
-};
+use sim_core::client::{ContainerDetails, ContainerEndpoint, has_terminal, with_digest};
 use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::program::image_defaults::{exposed_ports, full_command};
+use sim_core::model::program::usual::command_line;
 use sim_core::model::spec::HealthConfig;
 use sim_core::model::standalone::{CheckRun, HealthRecord, HostPort, NetworkRequest, Standalone};
 use sim_core::model::{HostId, Labels, NetworkAttachment, Task};

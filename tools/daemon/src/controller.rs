@@ -15,12 +15,16 @@ use crate::clients::summary;
 use crate::clock::Clock;
 use crate::filters::Filters;
 use crate::http::{Request, Response, merge_patch};
-use crate::routes::{self, Backend, Pending, Reply};
+use crate::routes::{self, Backend, Events, Pending, Reply};
 use crate::session::{SentCommand, SessionError, SessionState, parse_command};
 use crate::stubs::Stubs;
 
 /// The status of a response that says that something is not simulated.
 const NOT_SIMULATED: u16 = 501;
+/// A time so far from now was taken from the real clock, and not from the simulated one.
+const REAL_CLOCK_LEAD: SimDuration = SimDuration::from_secs(30 * 86_400);
+/// The oldest API version that the simulated release accepts by default, as 1.N.
+const OLDEST_API_MINOR: u32 = 40;
 
 /// The engines of a cluster, as one controller sees them.
 #[derive(Default)]
@@ -41,6 +45,8 @@ enum Stage {
     Converging(Convergence),
     AskingLeader(CommandId),
     Writing(Pending),
+    /// A stream of events waits for its end.
+    Listening(Events),
 }
 
 /// How much a route depends on the leader.
@@ -55,7 +61,9 @@ enum Leader {
 impl EngineApi for ControllerApi {
     fn begin(&mut self, cluster: &Cluster, engine: HostId, request: ApiRequest) -> RequestKind {
         let ApiRequest { method, target, body, has_credentials } = request;
-        (self.request, self.stage) = match Request::new(&method, &target, body) {
+        (self.request, self.stage) = match Request::new(&method, &target, body)
+            .and_then(|request| request.at_least(OLDEST_API_MINOR))
+        {
             Ok(request) => (request, Stage::New),
             Err(response) => {
                 let path = target.split('?').next().unwrap_or_default().to_owned();
@@ -98,6 +106,18 @@ impl EngineApi for ControllerApi {
                         Some(Err(error)) if self.leader(engine) == Leader::Needed => done(error.into()),
                         Some(_) => self.route(engine),
                     };
+                }
+                Stage::Listening(events) => {
+                    // An end from the real clock has always been reached.
+                    let now = engine.cluster().now();
+                    if let Some(until) =
+                        events.until().filter(|until| now < *until && *until < now + REAL_CLOCK_LEAD)
+                    {
+                        return Progress::Waiting(until);
+                    }
+                    let run = Run { engine, stubs: &self.stubs, version: None };
+                    let lines = events.poll(&run, SimDuration::from_nanos(u64::MAX)).unwrap_or_default();
+                    return done(Response { in_chunks: true, ..Response::json_text(200, lines) });
                 }
                 Stage::Writing(pending) => {
                     let host = engine.host();
@@ -145,10 +165,9 @@ impl ControllerApi {
                 self.stage = Stage::Writing(pending);
                 self.poll(engine)
             }
-            Reply::Events(mut events) if request.parameter("until").is_some() => {
-                // The client has taken its end from the real clock, which has always reached it.
-                let lines = events.poll(&run, SimDuration::from_nanos(u64::MAX)).unwrap_or_default();
-                done(Response { in_chunks: true, ..Response::json_text(200, lines) })
+            Reply::Events(events) if events.until().is_some() => {
+                self.stage = Stage::Listening(events);
+                self.poll(engine)
             }
             Reply::Events(_) => endless("a stream of events without `until`"),
             Reply::Logs(_) => endless("following logs"),

@@ -71,6 +71,14 @@ impl Request {
         Ok(Request { method: method.to_owned(), path, query, body })
     }
 
+    /// Refuses an API version before 1.`minor`.
+    pub(crate) fn at_least(self, minor: u32) -> Result<Self, Response> {
+        match self.parameter(VERSION_PARAMETER).filter(|_| self.predates(minor)) {
+            Some(version) => Err(too_old(version, &format!("1.{minor}"))),
+            None => Ok(self),
+        }
+    }
+
     /// Notes that the request brings credentials for a registry. Any are accepted, so their value is not kept.
     pub fn note_credentials(&mut self) {
         self.query.push((CREDENTIALS_PARAMETER.to_owned(), String::new()));
@@ -131,16 +139,23 @@ impl Request {
 }
 
 fn check_version(version: &str) -> Result<(), Response> {
-    let problem = if parse_version(version) > parse_version(API_VERSION) {
-        format!("too new. Maximum supported API version is {API_VERSION}")
-    } else if parse_version(version) < parse_version(OLDEST_SERVED_API_VERSION) {
-        format!(
-            "too old. Minimum supported API version is {OLDEST_SERVED_API_VERSION}, please upgrade your client to a newer version"
-        )
-    } else {
-        return Ok(());
-    };
-    Err(Response::error(400, &format!("client version {version} is {problem}")))
+    if parse_version(version) > parse_version(API_VERSION) {
+        let problem =
+            format!("client version {version} is too new. Maximum supported API version is {API_VERSION}");
+        return Err(Response::error(400, &problem));
+    }
+    if parse_version(version) < parse_version(OLDEST_SERVED_API_VERSION) {
+        return Err(too_old(version, OLDEST_SERVED_API_VERSION));
+    }
+    Ok(())
+}
+
+fn too_old(version: &str, oldest: &str) -> Response {
+    let advice = "please upgrade your client to a newer version";
+    Response::error(
+        400,
+        &format!("client version {version} is too old. Minimum supported API version is {oldest}, {advice}"),
+    )
 }
 
 fn parse_version(version: &str) -> Option<(u32, u32)> {

@@ -25,6 +25,7 @@ mod resilience;
 mod seen;
 mod services;
 mod stage;
+mod ties;
 mod verify;
 
 use scenarios::ScenarioErrors;

@@ -7,7 +7,7 @@ use scenarios::yaml::{Spanned, YamlNode, YamlPosition};
 use scenarios::{Problem, ScenarioErrors, limits, suggest, text_of, units};
 use sim_core::kernel::{SimDuration, SimTime};
 
-use super::{Aspect, Check, Goal, Mission, Output, Probe, RUNS, Start, Step, VIEWS, health_checks, letter};
+use super::{Aspect, Check, Goal, Mission, Output, Probe, RUNS, Start, Step, VIEWS, letter};
 use crate::file::{GoalCheckFile, GoalFile, MissionFile, ProbeFile, StartFile, StepFile};
 
 /// How many answers a prediction has.
@@ -115,7 +115,7 @@ impl Reader<'_> {
     /// Where a learner begins. What `file` does not say is as in `base`.
     fn start(&mut self, file: Spanned<StartFile>, base: Option<&Start>) -> Start {
         let StartFile { seed, mut cluster, images, timeline, until } = file.value;
-        cluster.iter_mut().for_each(health_checks::evaluate_in);
+        cluster.iter_mut().for_each(super::ties::fix_in);
         let inherited =
             |key| base?.keys.iter().find(|(known, _)| *known == key).map(|(_, node)| node.clone());
         let keys = [("cluster", cluster), ("images", images)].into_iter();

@@ -64,7 +64,7 @@ class Cluster:
         if seed is not None:
             # `serve` takes a seed only from a scenario. This is the one that it would use for a new cluster.
             file = Path(self._folder.name) / "session.yaml"
-            cluster = f"managers: {managers}, workers: {workers}, settings: {{ ties: seeded }}"
+            cluster = f"managers: {managers}, workers: {workers}"
             file.write_text(f"name: session\nseed: {seed}\ncluster: {{ {cluster} }}\n", encoding="utf-8")
             size = [str(file)]
         sockets = str(Path(self._folder.name) / "s")

@@ -20,7 +20,7 @@ class Run:
     """The result of a run. In a notebook, it is a page that shows the cluster moment by moment."""
 
     passed: bool
-    """True if all expectations hold."""
+    """True if all expectations hold, all was tested, and no harm lasts that they do not name. Never with `until`."""
     story: str
     """The report that `swarm-sim run` prints: what happened, when and why."""
     data: dict[str, Any] = field(repr=False)
@@ -101,7 +101,7 @@ def run(
         page = (report / "report.html").read_text(encoding="utf-8")
         series = Series((report / "series.json").read_text(encoding="utf-8"))
     return Run(
-        passed=data["passed"],
+        passed=data["passed"] is True,
         story=story,
         data=data,
         page=page,

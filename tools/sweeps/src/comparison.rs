@@ -24,7 +24,8 @@ use crate::sweep::TIES_SETTING;
 /// How many of the most important metrics are named although they do not differ significantly.
 const NAMED_MAX: usize = 3;
 
-const PASSED: &str = "passed";
+/// The title of the share of runs without a failed expectation. A comparison is no test, so they have not passed.
+const PASSED: &str = "expectations hold";
 
 /// The rows of both sides, in the order of their seeds.
 type Sides<'a> = [&'a [Row]; 2];

@@ -2,7 +2,10 @@
 use std::fmt;
 use std::ops::Range;
 
+use reports::analysis::lasting::LastingHarm;
 use reports::analysis::untested::Untested;
+use reports::analysis::verdict_notes::Gates;
+use reports::formats::json::harm_json;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use sim_core::kernel::Digest;
@@ -27,6 +30,15 @@ pub struct Results {
     pub text: String,
     /// What the runs of `rows` have not tested.
     pub untested: UntestedRuns,
+    /// For each of `rows`, the clauses about its lasting harm that no expectation names.
+    pub unexpected_harm: Vec<Vec<String>>,
+}
+
+/// What stands beside the verdict of a run.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct RowNotes {
+    pub(crate) untested: Vec<Untested>,
+    pub(crate) unexpected: Vec<LastingHarm>,
 }
 
 /// What a line has besides its row.
@@ -34,6 +46,8 @@ pub struct Results {
 struct Stamp {
     #[serde(default)]
     untested: Vec<Value>,
+    #[serde(default)]
+    unexpected_harm: Vec<Value>,
     seeded_ties: Option<Row>,
     sweep: Option<String>,
     program: Option<String>,
@@ -41,19 +55,20 @@ struct Stamp {
 }
 
 impl Results {
-    /// `untested` and `seeded_ties` are empty, or have an item for each of `rows`.
-    pub(crate) fn of_seed(
-        digest: &str,
-        rows: &[Row],
-        untested: &[Vec<Untested>],
-        seeded_ties: &[Row],
-    ) -> Self {
+    /// `notes` and `seeded_ties` are empty, or have an item for each of `rows`.
+    pub(crate) fn of_seed(digest: &str, rows: &[Row], notes: &[RowNotes], seeded_ties: &[Row]) -> Self {
         let mut results = Results::default();
         for (index, row) in rows.iter().enumerate() {
             let mut line = row.json();
             line.truncate(line.len() - "}\n".len());
-            if let Some(list) = untested.get(index).filter(|list| !list.is_empty()) {
+            if let Some(list) = notes.get(index).map(|notes| &notes.untested).filter(|list| !list.is_empty())
+            {
                 line += &format!(",\"untested\":{}", list.iter().map(Untested::json).collect::<Value>());
+            }
+            if let Some(list) =
+                notes.get(index).map(|notes| &notes.unexpected).filter(|list| !list.is_empty())
+            {
+                line += &format!(",\"unexpected_harm\":{}", list.iter().map(harm_json).collect::<Value>());
             }
             if let Some(seeded) = seeded_ties.get(index) {
                 line += &format!(",\"seeded_ties\":{}", seeded.json().trim_end());
@@ -72,7 +87,39 @@ impl Results {
         self.rows.extend(later.rows);
         self.seeded_ties.extend(later.seeded_ties);
         self.untested.append(later.untested);
+        self.unexpected_harm.extend(later.unexpected_harm);
         self.text += &later.text;
+    }
+
+    /// True if these gates fail any run.
+    #[must_use]
+    pub fn fails(&self, gates: Gates) -> bool {
+        gates.untested && self.untested.has_gap()
+            || gates.harm && self.unexpected_harm.iter().any(|harm| !harm.is_empty())
+    }
+
+    /// Lets the rows fail that do not get through these gates. The text stays as it is: other flags can judge it again.
+    pub fn judge(&mut self, gates: Gates) {
+        let fails_all = gates.untested && self.untested.has_gap();
+        for (index, harm) in self.unexpected_harm.iter().enumerate() {
+            if fails_all || gates.harm && !harm.is_empty() {
+                self.rows[index].passed = false;
+                self.seeded_ties.get_mut(index).into_iter().for_each(|row| row.passed = false);
+            }
+        }
+    }
+
+    /// The sentence about the lasting harm that no expectation names, with the first run that has any.
+    #[must_use]
+    pub fn harm_sentence(&self) -> Option<String> {
+        let mut harmed = self.rows.iter().zip(&self.unexpected_harm).filter(|(_, harm)| !harm.is_empty());
+        let (row, harm) = harmed.next()?;
+        let (count, all) = (harmed.count() + 1, self.rows.len());
+        Some(format!(
+            "Lasting harm that no expectation names remains in {count} of {all} runs. With seed {}: {}.",
+            row.seed,
+            printable(&harm.join("; "))
+        ))
     }
 
     fn push(&mut self, line: &str, row: Row, stamp: Stamp) {
@@ -80,6 +127,8 @@ impl Results {
         self.seeded_ties.extend(stamp.seeded_ties);
         self.untested
             .append(UntestedRuns::of_run(stamp.untested.iter().filter_map(Untested::from_json).collect()));
+        let clauses = stamp.unexpected_harm.iter().filter_map(|harm| harm["text"].as_str());
+        self.unexpected_harm.push(clauses.map(str::to_owned).collect());
         self.text.extend([line, "\n"]);
     }
 }

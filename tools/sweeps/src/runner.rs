@@ -3,7 +3,6 @@ use std::ops::{ControlFlow, Range};
 use std::sync::{Mutex, PoisonError};
 
 use rayon::iter::{ParallelBridge, ParallelIterator};
-use reports::analysis::untested::Untested;
 use scenarios::Scenario;
 use scenarios::runner::{Alike, families};
 use sim_core::kernel::SortedMap;
@@ -11,7 +10,7 @@ use sim_core::model::Sabotage;
 
 use crate::estimates;
 use crate::metrics::workload;
-use crate::results::{CheckedResults, Results};
+use crate::results::{CheckedResults, Results, RowNotes};
 use crate::rows::Row;
 use crate::sweep::{Sweep, SweepError, seeded_setting};
 
@@ -95,11 +94,11 @@ impl Runner {
         let seeded = families(&self.seeded);
         let tie_seeds = self.sweep.tie_seeds();
         let run = |seed| {
-            let SeedRuns { rows, untested, has_tasks } = self.rows(seed, &plain, &self.scenarios);
+            let SeedRuns { rows, notes, has_tasks } = self.rows(seed, &plain, &self.scenarios);
             // Ties are only ever broken between tasks, or between the nodes for one.
             let needs_draw = has_tasks && !seeded.is_empty() && tie_seeds.contains(&seed);
             let seeded_rows = if needs_draw { self.rows(seed, &seeded, &[]).rows } else { Vec::new() };
-            Results::of_seed(&self.digest, &rows, &untested, &seeded_rows)
+            Results::of_seed(&self.digest, &rows, &notes, &seeded_rows)
         };
         in_order(seeds, &run, done);
     }
@@ -149,13 +148,13 @@ impl Sweep {
 /// The runs of all cells with one seed.
 struct SeedRuns {
     rows: Vec<Row>,
-    /// What each run has not tested. Empty for a storm.
-    untested: Vec<Vec<Untested>>,
+    /// One for each run. Empty for a storm.
+    notes: Vec<RowNotes>,
     /// True if any of the runs had a task.
     has_tasks: bool,
 }
 
-/// `estimated` has the scenario of each cell if the rows are to get estimates, and is empty otherwise.
+/// `estimated` has the scenario of each cell if the rows are to get estimates and lasting harm, and is empty otherwise.
 fn rows_of_seed(
     sweep: &Sweep,
     cells: &[Values],
@@ -166,22 +165,23 @@ fn rows_of_seed(
     if let Some(minutes) = sweep.storm_minutes() {
         let report =
             storms::report_of(storms::StormPlan::with_scheduling(seed, minutes), Sabotage::default());
-        return SeedRuns { rows: vec![Row::of_storm(seed, &report)], untested: Vec::new(), has_tasks: true };
+        return SeedRuns { rows: vec![Row::of_storm(seed, &report)], notes: Vec::new(), has_tasks: true };
     }
     let mut rows: Vec<Option<Row>> = vec![None; cells.len()];
-    let mut untested = vec![Vec::new(); cells.len()];
+    let mut notes = vec![RowNotes::default(); cells.len()];
     let mut has_tasks = false;
     for family in families {
         family.run_for_figures(seed, workload::series, &mut |index, outcome| {
             has_tasks |= outcome.recording.census.tasks().next().is_some();
-            untested[index] = outcome.untested().to_vec();
+            notes[index].untested = outcome.untested().to_vec();
             let row = rows[index].insert(Row::new(seed, &cells[index], outcome));
             if let Some(scenario) = estimated.get(index) {
                 estimates::add(&mut row.figures, scenario, seed, outcome);
+                notes[index].unexpected = outcome.unexpected_harm(scenario);
             }
         });
     }
-    SeedRuns { rows: rows.into_iter().flatten().collect(), untested, has_tasks }
+    SeedRuns { rows: rows.into_iter().flatten().collect(), notes, has_tasks }
 }
 
 /// Runs seeds in parallel, and passes their results on in order until `done` breaks.

@@ -66,10 +66,10 @@ fn never_exercised(rows: &[Row]) -> Vec<&'static str> {
     scheduling_invariants().filter(|name| !has(exercised_key(name))).collect()
 }
 
-/// True if a strict check fails the storms, because none has exercised some invariant, or none had tasks or faults.
+/// True if no storm had tasks or faults, or if the check `is_strict` and none has exercised some invariant.
 #[must_use]
-pub fn storms_left_untested(rows: &[Row]) -> bool {
-    storm_activity::is_empty(rows) || !never_exercised(rows).is_empty()
+pub fn storms_left_untested(rows: &[Row], is_strict: bool) -> bool {
+    storm_activity::is_empty(rows) || is_strict && !never_exercised(rows).is_empty()
 }
 
 /// Which invariants of scheduling the storms never exercised, and a table of the exceptions that they needed.

@@ -88,6 +88,12 @@ pub struct Summary {
     of_long_runs: Vec<Block>,
     /// What the runs have not tested.
     untested: Vec<Untested>,
+    /// The sentence about lasting harm that no expectation names.
+    unexpected_harm: Option<String>,
+    /// True if some run has failed although its expectations hold.
+    fails_at_gates: bool,
+    /// True if the runs end elsewhere than the scenario does, so that none can pass.
+    is_exploration: bool,
     /// One for each combination of values.
     pub cells: Vec<Cell>,
 }
@@ -151,6 +157,11 @@ impl Summary {
             headline,
             of_long_runs,
             untested: Vec::new(),
+            unexpected_harm: None,
+            fails_at_gates: rows
+                .iter()
+                .any(|row| !row.passed && !row.expectations.values().any(|held| *held == Some(false))),
+            is_exploration: sweep.has_other_end(),
             cells,
         };
         summary.extremes = summary.find_extremes();
@@ -174,7 +185,15 @@ impl Summary {
         });
         let rows = data_harm::with_random_ties(&results.rows, seeded);
         let untested = results.untested.entries(&sweep.scenario_label());
-        Summary { random_ties: random_ties.map(Box::new), untested, ..Summary::new(sweep, &rows) }
+        // Without expectations, the figures are the answer, unless the harm has failed runs.
+        let is_check = results.rows.iter().any(|row| !row.expectations.is_empty() || !row.passed);
+        let unexpected_harm = results.harm_sentence().filter(|_| is_check);
+        Summary {
+            random_ties: random_ties.map(Box::new),
+            untested,
+            unexpected_harm,
+            ..Summary::new(sweep, &rows)
+        }
     }
 
     /// The mean of a metric in a combination. None if no run has the metric.

@@ -413,6 +413,12 @@ impl Sweep {
         }
     }
 
+    /// True if `--until` has moved the end of its runs.
+    #[must_use]
+    pub fn has_other_end(&self) -> bool {
+        self.until_ns.is_some()
+    }
+
     /// True if the user has no file with the text of its scenario.
     pub(crate) fn is_generated(&self) -> bool {
         self.is_stack || self.year_assumptions.is_some()

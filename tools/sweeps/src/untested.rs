@@ -36,16 +36,24 @@ impl UntestedRuns {
         }
     }
 
-    /// A sweep may choose among images, and draws rare failures only with some seeds. So these are tested if any run has used them.
+    /// A sweep may choose among images, and draws rare failures only with some seeds. So these are not even listed if any run has
+    /// used them.
     fn listed(&self) -> impl Iterator<Item = &(Untested, usize)> {
         let may_vary = |kind| matches!(kind, UntestedKind::Image | UntestedKind::FailureProcess);
         self.entries.values().filter(move |(entry, runs)| *runs == self.runs || !may_vary(entry.kind))
     }
 
-    /// True if everything was tested.
+    /// True if no run has tested what this entry is about.
     #[must_use]
-    pub fn is_empty(&self) -> bool {
-        self.listed().next().is_none()
+    pub fn is_in_every_run(&self, entry: &Untested) -> bool {
+        let first = (entry.line, entry.kind, entry.subject.clone(), 1);
+        self.entries.get(&first).is_some_and(|(_, runs)| *runs == self.runs)
+    }
+
+    /// True if there is something that no run has tested.
+    #[must_use]
+    pub fn has_gap(&self) -> bool {
+        self.entries.values().any(|(_, runs)| *runs == self.runs)
     }
 
     /// The section `Not tested`, for the file with this name. Empty if the list is.

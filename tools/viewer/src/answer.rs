@@ -42,6 +42,8 @@ enum Question {
         name: Option<String>,
         text: Option<String>,
         label: Option<String>,
+        #[serde(default)]
+        earlier: bool,
         seed: Option<u64>,
         #[serde(default)]
         add: Vec<Value>,
@@ -86,11 +88,11 @@ impl Sessions {
             Ok(Question::Test(question)) => self.tests.answer(question),
             Ok(Question::Enter(asked)) => self.enter(&asked, client),
             Ok(Question::Live(asked)) => self.show(&asked, client),
-            Ok(Question::Run { name, text, label, seed, add, until, lang }) => {
-                text_and_label(name.as_deref(), text.as_deref(), label.as_deref()).and_then(
+            Ok(Question::Run { name, text, label, earlier, seed, add, until, lang }) => {
+                text_and_label((name.as_deref(), text.as_deref(), label.as_deref()), earlier).and_then(
                     |(text, label)| {
                         let (source, locale) =
-                            (RunSource { text, label: &label, seed }, locale(lang.as_deref())?);
+                            (RunSource { text: &text, label: &label, seed }, locale(lang.as_deref())?);
                         let (mut scenario, text) = edited(source, &add, until.as_deref(), client)
                             .map_err(|errors| errors.to_string())?;
                         lab::translate(&mut scenario, locale);

@@ -47,6 +47,9 @@ pub(crate) struct Asked {
     name: Option<String>,
     text: Option<String>,
     label: Option<String>,
+    /// True for the scenario of a link that an earlier version has made.
+    #[serde(default)]
+    earlier: bool,
     seed: Option<u64>,
     lang: Option<String>,
     /// True in a mission whose past the learner has to find out.
@@ -115,8 +118,11 @@ impl Sessions {
         asked: &Asked,
         client: &Client<'_>,
     ) -> Result<(Session, Vec<Exchange>), String> {
-        let (text, label) =
-            runs::text_and_label(asked.name.as_deref(), asked.text.as_deref(), asked.label.as_deref())?;
+        let (text, label) = runs::text_and_label(
+            (asked.name.as_deref(), asked.text.as_deref(), asked.label.as_deref()),
+            asked.earlier,
+        )?;
+        let text = &*text;
         let (seed, locale, hides_past) = (asked.seed, runs::locale(asked.lang.as_deref())?, asked.hides_past);
         let base = Base { text: text.to_owned(), label, seed, locale, hides_past };
         let mut shown = None;

@@ -1,4 +1,5 @@
 //! Runs scenarios for the page.
+use std::borrow::Cow;
 use std::sync::{Arc, LazyLock};
 
 use reports::analysis::answer::RunAnswer;
@@ -13,7 +14,7 @@ use scenarios::{Scenario, ScenarioErrors, ScenarioOptions, edit, library, report
 use serde_json::{Value, json};
 use sim_core::View;
 use sim_core::kernel::{SimDuration, SimTime};
-use sim_core::model::setup::ShellSession;
+use sim_core::model::setup::{ShellSession, Ties};
 use sim_core::record::Keep;
 use stacks::Client;
 
@@ -82,14 +83,21 @@ impl RunSource<'_> {
     }
 }
 
-/// The text of a scenario that a question names or contains, and its label.
+/// The text of a scenario that a question names or contains, and its label. One from the link of an `earlier` version breaks ties
+/// as that did, because the lines of the link name tasks and hosts.
 pub(crate) fn text_and_label<'a>(
-    name: Option<&str>,
-    text: Option<&'a str>,
-    label: Option<&str>,
-) -> Result<(&'a str, String), String> {
+    (name, text, label): (Option<&str>, Option<&'a str>, Option<&str>),
+    earlier: bool,
+) -> Result<(Cow<'a, str>, String), String> {
     static WITH_SHARED_FILES: LazyLock<String> =
-        LazyLock::new(|| lab::PLAYGROUND.replace(", shell_files: per-host", ""));
+        LazyLock::new(|| lab::PLAYGROUND.replace("shell_files: per-host", "shell_files: shared"));
+    let is_playground = text.is_none() && matches!(name, Some(lab::PLAYGROUND_NAME | EARLIER_PLAYGROUND));
+    let states_ties =
+        |text: &str| edit::value(text).is_some_and(|file| !file["cluster"]["settings"]["ties"].is_null());
+    let migrated = |text: &'a str| {
+        let needs_migration = earlier && (is_playground || !states_ties(text));
+        needs_migration.then(|| edit::with_ties(text, Ties::ById)).flatten().map_or(text.into(), Cow::Owned)
+    };
     let known = |name| match name {
         lab::PLAYGROUND_NAME => Some(lab::PLAYGROUND),
         EARLIER_PLAYGROUND => Some(WITH_SHARED_FILES.as_str()),
@@ -98,7 +106,7 @@ pub(crate) fn text_and_label<'a>(
     match (text.or_else(|| known(name?)), name) {
         (Some(text), name) => {
             let label = label.map(str::to_owned).or(name.map(|name| format!("{name}.yaml")));
-            Ok((text, label.unwrap_or("scenario".to_owned())))
+            Ok((migrated(text), label.unwrap_or("scenario".to_owned())))
         }
         (None, Some(name)) => Err(format!("unknown scenario `{name}`: {}", library::help(name))),
         (None, None) => Err("a run needs the name or the text of a scenario".to_owned()),

@@ -43,7 +43,11 @@ fn without_leader(setup: &Setup, recording: &Recording) -> Vec<SimTime> {
         let stops_leader = record.fact.fault().is_some_and(|fault| {
             let stops = matches!(
                 fault,
-                Fault::Crash { .. } | Fault::LoseDisk { .. } | Fault::Kill { .. } | Fault::Stop { .. }
+                Fault::Crash { .. }
+                    | Fault::LoseDisk { .. }
+                    | Fault::Kill { .. }
+                    | Fault::Stop { .. }
+                    | Fault::Shutdown { .. }
             );
             stops && leader.is_some_and(|host| fault.hosts().contains(&host))
         });

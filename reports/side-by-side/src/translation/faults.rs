@@ -33,7 +33,7 @@ impl Translator<'_> {
                 self.stop(hosts, Action::PowerOff);
                 self.left.extend(hosts.iter().copied());
             }
-            Fault::Kill { hosts, .. } | Fault::Stop { hosts } => {
+            Fault::Kill { hosts, .. } | Fault::Stop { hosts } | Fault::Shutdown { hosts, .. } => {
                 self.stop(hosts, Action::StopKubelet);
                 for (name, _) in self.services.iter().filter(|(_, service)| service.template.probes.is_some())
                 {

@@ -171,7 +171,7 @@ impl Translator<'_> {
         let timeout =
             check.filter(|_| profile.health.hangs).map(|check| check.timeout.unwrap_or(PROBE_TIMEOUT));
         program.unhealthy_from = profile.health.unhealthy_after.map(|age| age + timeout.unwrap_or_default());
-        let server = &profile.server;
+        let server = self.swarm.server_of(container, HostId(u32::MAX));
         program.listens_from = server.listens_after;
         program.hangs_from = server.hangs_after;
         program.takes = server.takes;
@@ -179,7 +179,7 @@ impl Translator<'_> {
             (*protocol == TransportProtocol::Tcp).then_some(*port)
         };
         program.ports = server.ports.as_ref().map(|ports| ports.iter().filter_map(tcp).collect());
-        program.stop = program.stop.filter(|_| !profile.ignores_stop);
+        program.stop = program.stop.filter(|_| !self.swarm.ignores_stop(container, HostId(u32::MAX)));
         program.on_signal = match self.swarm.on_stop_of(&container.image) {
             OnStop::Die => OnSignal::Dies,
             OnStop::Finish => OnSignal::Finishes,

@@ -37,16 +37,17 @@ fn case(task: TaskId, lifetimes: &Lifetimes<'_>, run: &Run<'_>) -> Option<Anomal
         return None;
     }
     let program = run.view.setup().images.profile(&container.image, lifetimes.host(task)?);
+    let ignores_stop = run.view.setup().ignores_stop(container, lifetimes.host(task)?);
     // Such a program loses nothing, and no replacement waits for it.
     let is_removed = run.recording.census.task(task)?.desired == TaskState::Remove;
-    if program.ignores_stop && is_removed && !has_data(spec, run.recording, run.view.setup()) {
+    if ignores_stop && is_removed && !has_data(spec, run.recording, run.view.setup()) {
         return None;
     }
     let present = run.recording.specs.until(&spec.annotations.name, period.start).next_back();
     let was_raised = present
         .and_then(|present| present.task.container.stop_grace_period)
-        .is_some_and(|longer| !program.ignores_stop && longer > program.stop);
-    let kill = GraceKill { grace, needs: (!program.ignores_stop).then_some(program.stop), was_raised };
+        .is_some_and(|longer| !ignores_stop && longer > program.stop);
+    let kill = GraceKill { grace, needs: (!ignores_stop).then_some(program.stop), was_raised };
     Some(Anomaly::new(
         AnomalyKind::Killed(kill),
         spec.annotations.name.clone(),

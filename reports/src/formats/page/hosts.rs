@@ -154,7 +154,9 @@ impl HostTrack {
     fn apply_fault(&mut self, fault: &Fault) {
         let has_power = self.engine != Engine::NoPower;
         match fault {
-            Fault::Crash { .. } | Fault::LoseDisk { .. } => self.engine = Engine::NoPower,
+            Fault::Crash { .. } | Fault::LoseDisk { .. } | Fault::Shutdown { .. } => {
+                self.engine = Engine::NoPower
+            }
             Fault::Kill { .. } | Fault::Stop { .. } if has_power => self.engine = Engine::Down,
             Fault::Freeze { .. } if self.engine == Engine::Runs => self.engine = Engine::Frozen,
             Fault::Thaw { .. } if self.engine == Engine::Frozen => self.engine = Engine::Runs,

@@ -24,6 +24,8 @@ pub(super) fn clause(group: &FaultGroup, recording: &Recording, locale: Locale) 
         Fault::Crash { .. } => of_targets("entry-crash"),
         Fault::LoseDisk { .. } => of_targets("entry-lose-disk"),
         Fault::Kill { .. } => of_targets("entry-kill"),
+        Fault::Shutdown { reboots: true, .. } => of_targets("entry-reboot"),
+        Fault::Shutdown { reboots: false, .. } => of_targets("entry-shutdown"),
         Fault::Stop { .. } => of_targets("entry-stop"),
         Fault::Restart { .. } => of_targets("entry-restart"),
         Fault::Readdress { address, .. } => {

@@ -25,6 +25,8 @@ pub(super) fn noun(fault: &Fault, target: &Target<'_>, names: &Names, locale: Lo
         Fault::Kill { containers_survive: true, .. } => {
             say!(locale, "fault-kill-survived", target)
         }
+        Fault::Shutdown { reboots: true, .. } => say!(locale, "fault-reboot", target),
+        Fault::Shutdown { reboots: false, .. } => say!(locale, "fault-shutdown", target),
         Fault::Stop { .. } => say!(locale, "fault-stop", target),
         Fault::Restart { .. } => say!(locale, "fault-restart", target),
         Fault::Readdress { host, address } => {

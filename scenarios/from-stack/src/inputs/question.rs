@@ -4,10 +4,10 @@ use std::path::Path;
 use std::sync::Arc;
 use std::time::SystemTime;
 
+use dumps::Dump;
 use dumps::objects::node_names;
 use dumps::scenario::with_node_reference;
 use dumps::secrets::Secret;
-use dumps::{Dump, Values};
 use scenarios::known_images::{self, ImagesFile};
 use scenarios::profile::Profiles;
 use scenarios::sites::{SiteHints, SiteModel, Source, Way, request_sources};
@@ -15,7 +15,7 @@ use scenarios::{Scenario, ScenarioOptions};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::model::command::{ResolveImage, STACK_LABEL, StackDeploy};
 use sim_core::model::initial_state::FailureEnd;
-use sim_core::model::setup::{ExistingService, Images, Ties};
+use sim_core::model::setup::{ExistingService, Images};
 use sim_core::model::{FileSpec, ServiceSpec, Setup};
 use stacks::{Client, Stack, StackFile};
 
@@ -117,8 +117,6 @@ impl Question<'_> {
         inputs::provide_unknown(&mut setup, &deploy, &unknown);
         setup.until = SimTime::FAR_FUTURE;
         detach_unused_networks(&mut setup, &[Some(&deploy), was.as_ref()]);
-        setup.settings.ties = Ties::Seeded;
-        inputs::checks::evaluate_in(&mut setup);
         let is_large = setup.hosts.iter().count() > NODES_WITH_REQUESTS;
         setup.expects_traffic = !is_large;
         setup.without_gossip = is_large;
@@ -320,7 +318,7 @@ impl Question<'_> {
         };
         let setup = match self.cluster {
             Target::Dump { dump, name } => {
-                let scenario = parse(&recognized.unwrap_or(dump).to_scenario(Values::Keep).text, name)?;
+                let scenario = parse(&recognized.unwrap_or(dump).to_bare_scenario(), name)?;
                 basis.cluster = Some(name.to_owned());
                 basis.taken_at = dump.taken_at;
                 let age = dump.taken_at.zip(self.now).and_then(|(taken, now)| now.duration_since(taken).ok());
@@ -329,6 +327,7 @@ impl Question<'_> {
                     |service: &docker_api::Service| (service.spec.name.clone(), service.version.index);
                 basis.versions = dump.services.iter().map(version).collect();
                 let mut setup = scenario.setup;
+                known_images::remove(&mut setup);
                 setup.shared_folders = stated.shared_folders();
                 for failure in setup.initial_state.failures.values_mut().flatten() {
                     if let FailureEnd::Rejected(error) | FailureEnd::NotStarted(error) = &mut failure.end {

@@ -1,7 +1,7 @@
 //! Lets known images exit that lack a variable to create their data, where it is certain that they have none.
 use docker_commands::unknown::Unknown;
 use scenarios::known_images;
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 use sim_core::model::command::{STACK_LABEL, StackDeploy};
 use sim_core::model::setup::DataBehaviour;
 use sim_core::model::setup::by_image::image_key;
@@ -21,7 +21,8 @@ pub fn lacking(setup: &Setup, spec: &ServiceSpec, unknown: &Unknown) -> Option<D
         .then_some(data)
 }
 
-/// Gives the known images of a deployment their required variables. A database that ran without them has its data already.
+/// Lets the known images of a deployment require their variables only where that is certain. A database that ran without them
+/// has its data already.
 pub fn apply(
     setup: &mut Setup,
     deploy: &StackDeploy,
@@ -30,6 +31,16 @@ pub fn apply(
     unknown: &Unknown,
 ) {
     for image in known {
+        let mut versions = deploy.services.iter().map(|create| &create.spec).chain(earlier);
+        let Some(data) = setup.data.get_mut(&*image_key(image)) else { continue };
+        let lacks_variable = |spec: &ServiceSpec| {
+            spec.task.container.image == *image && data.missing_variable(&spec.task.container).is_some()
+        };
+        if !versions.any(lacks_variable) {
+            continue;
+        }
+        data.requires.clear();
+
         let lacks = |spec: &&ServiceSpec| {
             spec.task.container.image == *image && lacking(setup, spec, unknown).is_some()
         };
@@ -61,12 +72,15 @@ pub fn apply(
     }
 }
 
-/// The entries of `images` for the known images of these services, with the variables that a set-up requires of them.
+/// The entries of `images` for the known images of these services, without the variables that a set-up does not require of them.
 pub fn known_entries(setup: &Setup, specs: &[ServiceSpec]) -> Map<String, Value> {
     let mut entries = known_images::entries_for(setup, specs);
     for (image, entry) in &mut entries {
-        if let Some(data) = setup.data_of(image).filter(|data| !data.requires.is_empty()) {
-            entry["data"]["requires"] = data.requires.clone().into();
+        let Some(data) = setup.data_of(image).filter(|data| !data.paths.is_empty()) else { continue };
+        let may_require = known_images::of_reference(image)
+            .is_some_and(|known| known.required_variables().next().is_some());
+        if may_require && data.requires.is_empty() {
+            entry["data"]["requires"] = json!([]);
         }
     }
     entries

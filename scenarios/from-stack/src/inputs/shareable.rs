@@ -1,7 +1,7 @@
 //! What goes into the scenarios of plans and audits: objects with numbers in place of values that may be secret.
 use docker_api::Service;
 use docker_commands::api::convert::RESOLVE_IMAGE;
-use dumps::{Dump, Values};
+use dumps::Dump;
 use scenarios::edit::{self, yaml};
 use serde_json::{Value, json};
 use sim_core::kernel::{SimDuration, SortedMap};
@@ -123,7 +123,7 @@ fn sleep(time: SimDuration) -> String {
 
 /// The keys of the scenario of a dump.
 pub fn scenario_of(dump: &Dump) -> Value {
-    with_single_dollars(edit::value(&dump.to_scenario(Values::Keep).text).unwrap_or_default())
+    with_single_dollars(edit::value(&dump.to_bare_scenario()).unwrap_or_default())
 }
 
 /// The texts of a scenario as they are meant. Writing them doubles the dollar signs again.

@@ -2,6 +2,7 @@
 use scenarios::edit::yaml::{scalar, verbatim};
 use scenarios::shell::quote;
 use sim_core::model::command::ResolveImage;
+use sim_core::model::constraint::{Constraint, Operator};
 use stacks::StackFile;
 
 use super::SavedVariables;
@@ -29,11 +30,16 @@ pub enum Deployment<'a> {
 impl Deployment<'_> {
     /// The lines of the entry. Fails if a file that must be copied is not UTF-8.
     pub(super) fn entry(self, files: &[StackFile], prepared: &Prepared) -> Result<String, PlanError> {
+        let (comment, allowance) = match has_rule_for_own_nodes(prepared) {
+            true => (IDLE_RULES, "allow_no_effect: true"),
+            false => ("", ""),
+        };
         let Deployment::Files { paths, saved } = self else {
             let keys =
                 Concealer::new(&prepared.setup).deployment(prepared.objects[0].clone(), &prepared.deploy);
+            let allowance = if allowance.is_empty() { String::new() } else { format!("    {allowance}\n") };
             return Ok(format!(
-                "  # The stack as docker sends it, without values that may be secret.\n  - at: 0s\n{keys}"
+                "{comment}  # The stack as docker sends it, without values that may be secret.\n  - at: 0s\n{allowance}{keys}"
             ));
         };
         let mut keys = format!("at: 0s, docker: {}", scalar(&command_line(paths, saved, prepared)));
@@ -43,11 +49,30 @@ impl Deployment<'_> {
         if may_lack_input || !prepared.unknown.is_empty() {
             keys.push_str(", placeholders: true");
         }
+        if !allowance.is_empty() {
+            keys.push_str(&format!(", {allowance}"));
+        }
         if let Some(input) = input {
             keys.push_str(&format!(", input: {}", verbatim(input)));
         }
-        Ok(format!("  - {{{keys}}}\n"))
+        Ok(format!("{comment}  - {{{keys}}}\n"))
     }
+}
+
+const IDLE_RULES: &str = "  # Not tested: a constraint with `!=` or a placement preference may apply to none of these nodes.\n  \
+    # Describe your own nodes under `cluster`, and then remove `allow_no_effect`.\n";
+
+/// True if a service has a preference, or excludes nodes by anything but their role. That such a rule applies to none of the
+/// assumed nodes is no mistake of the stack.
+fn has_rule_for_own_nodes(prepared: &Prepared) -> bool {
+    let excludes = |text: &String| {
+        Constraint::parse(text)
+            .is_ok_and(|rule| rule.operator() != Operator::Equal && rule.key() != "node.role")
+    };
+    let mut placements =
+        prepared.deploy.services.iter().filter_map(|service| service.spec.task.placement.as_ref());
+    placements
+        .any(|placement| !placement.preferences.is_empty() || placement.constraints.iter().any(excludes))
 }
 
 /// `TAG=1 docker stack deploy -c stack.yml shop`. Without variables, it begins with `stack`.

@@ -101,8 +101,9 @@ const ENTRY: Synonyms = &[
 
 const FAULT: Synonyms = &[
     ("crash", "power_off poweroff power_loss fail down outage node_down kill_node crash_node node_failure"),
-    ("reboot", "reboot_node restart_node restart_host restart_docker restart_daemon restart_engine"),
-    ("stop", "shutdown halt stop_node stop_docker stop_daemon stop_engine"),
+    ("reboot", "reboot_node restart_node restart_host"),
+    ("shutdown", "halt shut_down stop_node"),
+    ("stop", "stop_docker stop_daemon stop_engine restart_docker restart_daemon restart_engine"),
     ("kill", "kill_docker kill_daemon kill_engine"),
     ("freeze", "pause suspend hang stall"),
     ("lose_disk", "wipe wipe_disk disk_failure destroy"),

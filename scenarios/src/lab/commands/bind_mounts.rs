@@ -10,7 +10,8 @@ use sim_core::model::{DockerCommand, HostId};
 
 use super::super::job::{Job, Stop};
 use super::docker::local;
-use super::places::{below, is_of_system};
+use super::places::below;
+use sim_core::model::host_paths::is_of_system;
 
 /// What the shell knows about the bind mounts of services.
 #[derive(Clone, Debug, Default)]
@@ -98,7 +99,8 @@ impl Job<'_> {
         !self.is_mounted_everywhere(source) && !self.is_given(&self.path_on_host(source))
     }
 
-    /// The hosts on which a path does not exist. One of the system is assumed to exist everywhere, unless it had to be made somewhere.
+    /// The hosts on which a path does not exist. One of the system is assumed to exist everywhere, unless it had to be made
+    /// somewhere. So is any other path of which nothing is known, unless the hosts are fresh.
     fn hosts_without(&self, source: &str) -> Vec<HostId> {
         let (path, hosts) = (self.path_on_host(source), self.hosts());
         let is_listed = |host: HostId| {
@@ -111,7 +113,12 @@ impl Job<'_> {
             self.places_on(*host, &path).iter().any(|place| self.shell.folders.contains(place))
         };
         let is_in_home = self.client.folder != "/" && below(&path, &self.client.folder).is_some();
-        if is_of_system(&path) && !is_in_home && !hosts.iter().any(was_made) { Vec::new() } else { lacking }
+        let is_assumed_of_system = is_of_system(&path) && !is_in_home && !hosts.iter().any(was_made);
+
+        // A path that was reported has been on some host, even if it has been removed since.
+        let was_reported = self.shell.bind_mounts.reported.iter().any(|(_, reported)| reported == source);
+        let is_unmentioned = !self.hosts_are_fresh() && lacking.len() == hosts.len() && !was_reported;
+        if is_assumed_of_system || is_unmentioned { Vec::new() } else { lacking }
     }
 
     /// Tells the engine if files or folders have changed the hosts that lack a source. That waits until some engine runs.

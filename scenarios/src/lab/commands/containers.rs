@@ -1,7 +1,8 @@
 //! The shell inside a container: `docker exec`, `docker attach`, and `docker run` of a program such as `curl` or `ls`.
 use shell::{Dialect, Scope, assignment, call, captured, file_name, is_shell, outline, script_at};
-use sim_core::client::programs::{is_known_program, is_listener, lacks_bash};
-use sim_core::client::{ContainerDetails, full_command};
+use sim_core::client::ContainerDetails;
+use sim_core::model::program::image_defaults::full_command;
+use sim_core::model::program::usual::{is_known_program, is_listener, lacks_bash};
 use sim_core::model::setup::{Printed, image_name};
 use sim_core::model::spec::ContainerOptions;
 use sim_core::model::standalone::{Phase, StandaloneSpec};

@@ -4,7 +4,6 @@ mod notes;
 use std::net::Ipv4Addr;
 
 use serde_json::{Value, json};
-use sim_core::client::programs::is_idle;
 use sim_core::cluster::probe::Reach;
 use sim_core::kernel::SimDuration;
 use sim_core::model::setup::SentRequest;
@@ -448,10 +447,13 @@ impl Job<'_> {
         Ok(Answer::Failed(cause, took))
     }
 
-    /// False for a service whose program only waits, such as `sleep`. To traffic, every task answers.
+    /// False for a service whose program only waits, such as `sleep`.
     pub(super) fn may_listen(&self, name: &str) -> bool {
         let mut services = self.view().store().into_iter().flat_map(|store| store.services());
-        !services.any(|service| service.name() == name && is_idle(&service.spec.task.container))
+        !services.any(|service| {
+            service.name() == name
+                && self.view().setup().only_waits(&service.spec.task.container, self.shell.host)
+        })
     }
 
     /// The service that publishes a TCP port.

@@ -5,8 +5,9 @@ use sim_core::model::setup::Printed;
 use sim_core::model::spec::{ContainerOptions, Mount, MountKind};
 
 use super::super::job::{Job, Outcome};
-use super::places::{VAGRANT, below, is_of_system};
+use super::places::{VAGRANT, below};
 use super::{Arguments, Flags};
+use sim_core::model::host_paths::is_of_system;
 
 const NOWHERE: &str = "/dev/null";
 /// What `host-gateway` stands for in an entry of `/etc/hosts`: the host on its default bridge.

@@ -1,8 +1,8 @@
 //! Remarks on the health check that a command gives a service or a container.
-use sim_core::client::programs::{check_verdict, usual_ports};
 use sim_core::model::command::created::created_services;
 use sim_core::model::command::{ServiceCommand, SpecChange};
 use sim_core::model::program::check::CheckVerdict;
+use sim_core::model::program::usual::{check_verdict, usual_ports};
 use sim_core::model::standalone::StandaloneSpec;
 use sim_core::model::{DockerCommand, HostId, ServiceSpec};
 

@@ -1,11 +1,11 @@
 //! Remarks on what the simulator assumes of images, and of the programs in them.
 use shell::script_at;
-use sim_core::client::full_command;
-use sim_core::client::programs::{is_known_program, is_listener, lacks_stop_handler, usual_ports};
 use sim_core::model::command::created::created_services;
-use sim_core::model::command::{ContainerCommand, ServiceCommand, SpecChange, SwarmCommand};
+use sim_core::model::command::{ServiceCommand, SpecChange, SwarmCommand};
 use sim_core::model::details::LogRemark;
 use sim_core::model::image::ImageReference;
+use sim_core::model::program::image_defaults::full_command;
+use sim_core::model::program::usual::{is_known_program, is_listener, usual_ports};
 use sim_core::model::setup::by_image::image_key;
 use sim_core::model::setup::image_name;
 use sim_core::model::spec::ContainerOptions;
@@ -193,22 +193,6 @@ impl Job<'_> {
                 host,
                 ports.next().map(|port| port.published_port),
             );
-        }
-        if let DockerCommand::Service(ServiceCommand::Update { service: name, .. }) = &parsed
-            && let Some(store) = self.view().store()
-            && store
-                .services()
-                .any(|service| service.name() == name && lacks_stop_handler(&service.spec.task.container))
-        {
-            self.note("shell-task-stops", &[]);
-        }
-        if let DockerCommand::Container(ContainerCommand::Act { containers, .. }) = &parsed {
-            let mut stopped = containers.iter().filter_map(|name| self.host_view(host).container(name));
-            if stopped.any(|details| {
-                details.standalone.is_none() && lacks_stop_handler(&details.container.task.spec.container)
-            }) {
-                self.note("shell-task-stops", &[]);
-            }
         }
         if let Some(LocalCommand::Run { spec, .. }) = local(parsed) {
             if !spec.ports.is_empty() && spec.networks.iter().any(|request| request.network == "host") {

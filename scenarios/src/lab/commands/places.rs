@@ -6,6 +6,8 @@
 use shell::{PathKind, file_name};
 use sim_core::kernel::SortedSet;
 use sim_core::model::HostId;
+use sim_core::model::host_paths::{EMPTY_FOLDERS, is_of_system};
+use sim_core::model::setup::HostFiles;
 use sim_core::model::spec::MountKind;
 use stacks::FileError;
 use stacks::paths::local_path_of_mount;
@@ -13,11 +15,6 @@ use stacks::paths::local_path_of_mount;
 use super::super::job::{Job, Outcome};
 use super::{Arguments, Flags};
 
-/// The folders whose contents on a real host are not known.
-pub(super) const SYSTEM_FOLDERS: [&str; 9] =
-    ["/bin", "/dev", "/etc", "/lib", "/proc", "/run", "/sys", "/usr", "/var"];
-/// The other folders that every host has. They are empty.
-const EMPTY_FOLDERS: [&str; 7] = ["/", "/home", "/media", "/mnt", "/opt", "/srv", "/tmp"];
 /// The files of which each host has its own, also if they share all others.
 const OF_EACH_HOST: [&str; 2] = ["/etc/hosts", "/etc/hostname"];
 /// Vagrant mounts the folder of the user's project there, on all hosts.
@@ -36,17 +33,18 @@ pub(super) fn below<'a>(path: &'a str, folder: &str) -> Option<&'a str> {
     path.strip_prefix(folder.trim_end_matches('/')).filter(|rest| rest.is_empty() || rest.starts_with('/'))
 }
 
-pub(super) fn is_of_system(path: &str) -> bool {
-    SYSTEM_FOLDERS.iter().any(|folder| below(path, folder).is_some())
-}
-
 fn own_place(host: HostId, path: &str) -> String {
     format!("{}:{path}", host.0)
 }
 
 impl Job<'_> {
     pub(super) fn hosts_have_own_files(&self) -> bool {
-        self.view().setup().hosts_have_own_files
+        self.view().setup().host_files != HostFiles::Shared
+    }
+
+    /// True if a host is known to have no files but those of its system, and those that the input gives it.
+    pub(super) fn hosts_are_fresh(&self) -> bool {
+        self.view().setup().host_files == HostFiles::Fresh
     }
 
     pub(in crate::lab) fn working_directory(&self) -> String {
@@ -196,6 +194,9 @@ impl Job<'_> {
         }
         if self.is_known_folder(name) {
             return Some("Is a directory");
+        }
+        if !self.hosts_are_fresh() {
+            return None;
         }
         let (folder, _) =
             name.trim_end_matches('/').rsplit_once('/').filter(|(folder, _)| !folder.is_empty())?;

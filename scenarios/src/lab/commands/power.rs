@@ -8,7 +8,7 @@ use super::{Arguments, Flags};
 
 /// How long systemd waits for a service to stop before it kills it.
 const STOP_TIMEOUT: SimDuration = SimDuration::from_secs(90);
-/// The assumed time from the end of a shutdown to the start of the engine.
+/// The assumed time from the beginning of a reboot to the start of the engine.
 const BOOT: SimDuration = SimDuration::from_secs(20);
 /// The exit code of `systemctl status` for a service that does not run.
 const INACTIVE: u8 = 3;
@@ -20,6 +20,12 @@ impl Job<'_> {
         if self.state_of(host) == HostState::Running {
             self.inject(format!("stop: {name}"))?;
         }
+        self.wait_for_engine_end(host)
+    }
+
+    /// Waits while the engine of a host is stopping, and kills it if that takes too long.
+    fn wait_for_engine_end(&mut self, host: HostId) -> Result<(), Stop> {
+        let name = self.name_of(host);
         let is_over =
             |cluster: &crate::Cluster| cluster.simulation().host_state(host) != HostState::EngineStopping;
         if self.wait_for(STOP_TIMEOUT, |cluster| is_over(cluster).then_some(()))?.is_none() {
@@ -38,19 +44,23 @@ impl Job<'_> {
 
     /// Shuts a host down. With force, its engine gets no time to stop.
     pub(super) fn switch_off(&mut self, host: HostId, is_forced: bool) -> Result<(), Stop> {
-        if !is_forced {
-            self.stop_engine(host)?;
-        }
         if self.state_of(host) == HostState::Off {
             return Ok(());
         }
-        self.inject(format!("crash: {}", self.name_of(host)))
+        let kind = if is_forced { "crash" } else { "shutdown" };
+        self.inject(format!("{kind}: {}", self.name_of(host)))?;
+        self.wait_for_engine_end(host)
     }
 
     /// Shuts a host down, and waits until it runs again.
     pub(super) fn reboot(&mut self, host: HostId, is_forced: bool) -> Result<(), Stop> {
-        self.switch_off(host, is_forced)?;
-        self.pass(BOOT)?;
+        let kind = if is_forced { "crash" } else { "reboot" };
+        if self.state_of(host) != HostState::Off {
+            self.inject(format!("{kind}: {}, for: {BOOT}", self.name_of(host)))?;
+        }
+        // The repair is due at the end of that time.
+        self.pass(BOOT + SimDuration::from_nanos(1))?;
+        self.wait_for_engine_end(host)?;
         self.note(
             "shell-rebooted",
             &[("host", &self.name_of(host)), ("seconds", &BOOT.as_secs().to_string())],

@@ -3,7 +3,8 @@
 use super::ExpectationReader;
 use crate::error::Problem;
 use crate::file::{
-    ExpectationFile, NumberOrBounds, TextOrList, TextOrTable, YamlText, conditions_help, conditions_of,
+    AvailabilityFile, ExpectationFile, NameList, NumberOrBounds, TextOrList, TextOrTable, YamlText,
+    conditions_help, conditions_of,
 };
 use crate::yaml::YamlPosition;
 
@@ -49,14 +50,14 @@ fn keys(file: &ExpectationFile) -> [Key; 39] {
         ("completed", number(&file.completed)),
         ("pending", number(&file.pending)),
         ("tasks", number(&file.tasks)),
-        ("update", text(&file.update)),
-        ("data", text(&file.data)),
-        ("status", text(&file.status)),
-        ("availability", number(&file.availability)),
+        ("update", file.update.as_ref().map(NameList::at)),
+        ("data", file.data.as_ref().map(NameList::at)),
+        ("status", file.status.as_ref().map(NameList::at)),
+        ("availability", file.availability.as_ref().map(AvailabilityFile::at)),
         ("downtime", number(&file.downtime)),
-        ("manager", text(&file.manager)),
-        ("state", text(&file.state)),
-        ("desired", text(&file.desired)),
+        ("manager", file.manager.as_ref().map(NameList::at)),
+        ("state", file.state.as_ref().map(NameList::at)),
+        ("desired", file.desired.as_ref().map(NameList::at)),
         (
             "node",
             file.node

@@ -8,7 +8,7 @@ use super::ExpectationReader;
 use crate::error::{Location, Problem};
 use crate::expect::When;
 use crate::expect::objective::{ANY_DURATION, ANY_SHARE, Objective};
-use crate::file::{BoundsFile, NumberOrBounds, TextOrTable};
+use crate::file::{AvailabilityFile, BoundsFile, NumberOrBounds, TextOrTable};
 use crate::units;
 
 impl ExpectationReader<'_, '_> {
@@ -22,8 +22,18 @@ impl ExpectationReader<'_, '_> {
     pub(super) fn impact_objectives(&mut self) {
         let downtime = self.duration_bounds("downtime", &self.file.downtime);
         self.objectives.extend(downtime.map(Objective::Downtime));
-        let availability =
-            self.range("availability", &self.file.availability, &availability, ANY_SHARE, at_least);
+        let availability = match &self.file.availability {
+            None => None,
+            Some(AvailabilityFile::Single(share)) => {
+                self.range("availability", Some(share), &availability, ANY_SHARE, at_least)
+            }
+            Some(AvailabilityFile::List(list)) => {
+                let problem = Problem::WrongShape { expected: "a share, such as `99.9%`".to_owned() };
+                let help =
+                    "only a node has a list of availabilities; for a range, write `{ min: 90%, max: 99% }`";
+                self.reader.reject(&self.reader.place(list.at(), "availability"), problem, help)
+            }
+        };
         self.objectives.extend(availability.map(Objective::Availability));
     }
 
@@ -33,7 +43,7 @@ impl ExpectationReader<'_, '_> {
         key: &str,
         value: &Option<NumberOrBounds>,
     ) -> Option<RangeInclusive<SimDuration>> {
-        self.range(key, value, &duration, ANY_DURATION, |max| SimDuration::ZERO..=max)
+        self.range(key, value.as_ref(), &duration, ANY_DURATION, |max| SimDuration::ZERO..=max)
     }
 
     /// Reads `min` and `max` as durations, without checking that they make sense together.
@@ -54,7 +64,7 @@ impl ExpectationReader<'_, '_> {
         value: &Option<NumberOrBounds>,
         single: fn(Ppm) -> RangeInclusive<Ppm>,
     ) -> Option<RangeInclusive<Ppm>> {
-        self.range(key, value, &unit(units::percentage), ANY_SHARE, single)
+        self.range(key, value.as_ref(), &unit(units::percentage), ANY_SHARE, single)
     }
 
     /// True if a value or one of its bounds is written in percent, or is a fraction that lacks the sign.

@@ -1,6 +1,5 @@
 //! Expectations about services, nodes, tasks, the cluster and commands.
 use super::super::cluster::read_availability;
-use super::super::reader::Reader;
 use super::super::{names, timeline};
 use super::ExpectationReader;
 use super::words::{NONE, manager_status, node_state, replicas, task_name, task_state, update_state};
@@ -8,7 +7,8 @@ use crate::error::{NameKind, Problem};
 use crate::expect::{
     ClusterCondition, CommandOutcome, ExpectationSubject, NodeCondition, ServiceCondition, TaskCondition,
 };
-use crate::file::{ClusterStateFile, NameList, TextOrList, TextOrTable};
+use crate::file::{AvailabilityFile, ClusterStateFile, NameList, TextOrList, TextOrTable};
+use crate::resolve::reader::{Read, Reader};
 use crate::suggest;
 
 impl ExpectationReader<'_, '_> {
@@ -24,7 +24,9 @@ impl ExpectationReader<'_, '_> {
             self.bounds("pending", &self.file.pending).map(ServiceCondition::Pending),
             self.bounds("tasks", &self.file.tasks).map(ServiceCondition::Tasks),
             self.reader.given(&self.file.replicas, "replicas", replicas),
-            self.reader.given(&self.file.update, "update", update_state()).map(ServiceCondition::Update),
+            self.reader
+                .states(self.file.update.as_ref(), "update", update_state())
+                .map(ServiceCondition::Update),
         ];
         self.impact_objectives();
         Some(ExpectationSubject::Service { name, conditions: conditions.into_iter().flatten().collect() })
@@ -62,12 +64,18 @@ impl ExpectationReader<'_, '_> {
             Some((names::host(names)(reader, &name, at)?, number))
         })?;
         let mut conditions = Vec::new();
-        conditions
-            .extend(self.reader.given(&self.file.status, "status", node_state()).map(NodeCondition::Status));
+        conditions.extend(
+            self.reader.states(self.file.status.as_ref(), "status", node_state()).map(NodeCondition::Status),
+        );
         let availability = match &self.file.availability {
             None => None,
-            Some(TextOrTable::Text(text)) => self.reader.given(text, "availability", read_availability),
-            Some(TextOrTable::Table(table)) => {
+            Some(AvailabilityFile::List(list)) => {
+                self.reader.states(Some(list), "availability", read_availability)
+            }
+            Some(AvailabilityFile::Single(TextOrTable::Text(text))) => {
+                self.reader.given(text, "availability", read_availability).map(|state| vec![state])
+            }
+            Some(AvailabilityFile::Single(TextOrTable::Table(table))) => {
                 let problem = Problem::WrongShape { expected: "`active`, `pause` or `drain`".to_owned() };
                 let help = "only a service or a traffic source has an availability in percent";
                 self.reader.reject(&self.reader.place(table.at, "availability"), problem, help)
@@ -75,7 +83,9 @@ impl ExpectationReader<'_, '_> {
         };
         conditions.extend(availability.map(NodeCondition::Availability));
         conditions.extend(
-            self.reader.given(&self.file.manager, "manager", manager_status()).map(NodeCondition::Manager),
+            self.reader
+                .states(self.file.manager.as_ref(), "manager", manager_status())
+                .map(NodeCondition::Manager),
         );
         conditions.extend(self.bounds("running", &self.file.running).map(NodeCondition::Running));
         Some(ExpectationSubject::Node { host, number, conditions })
@@ -90,11 +100,14 @@ impl ExpectationReader<'_, '_> {
             Some(task)
         })?;
         let mut conditions = Vec::new();
-        conditions.extend(self.reader.given(&self.file.state, "state", task_state).map(TaskCondition::State));
-        conditions
-            .extend(self.reader.given(&self.file.desired, "desired", task_state).map(TaskCondition::Desired));
+        conditions.extend(
+            self.reader.states(self.file.state.as_ref(), "state", task_state).map(TaskCondition::State),
+        );
+        conditions.extend(
+            self.reader.states(self.file.desired.as_ref(), "desired", task_state).map(TaskCondition::Desired),
+        );
         if let Some(nodes) = &self.file.node {
-            let hosts = self.reader.each(nodes.texts(), "node", names::host(names));
+            let hosts = self.reader.hosts(names, nodes, "node");
             conditions.push(TaskCondition::Node(hosts));
         }
         conditions
@@ -117,7 +130,7 @@ impl ExpectationReader<'_, '_> {
         match leader {
             TextOrList::Text(text) if text.value == NONE => Vec::new(),
             TextOrList::Text(_) | TextOrList::List(_) => {
-                self.reader.each(leader.texts(), "cluster/leader", names::host(self.names))
+                self.reader.hosts(self.names, leader, "cluster/leader")
             }
         }
     }
@@ -170,5 +183,22 @@ impl ExpectationReader<'_, '_> {
                 None
             }
         }
+    }
+}
+
+impl Reader<'_> {
+    /// One state or a list of them, if the key is given.
+    pub(super) fn states<T>(
+        &mut self,
+        list: Option<&NameList>,
+        key: &str,
+        read: impl Read<T>,
+    ) -> Option<Vec<T>> {
+        let list = list?;
+        if list.texts().is_empty() {
+            let at = self.place(list.at(), key);
+            return self.reject(&at, Problem::Contradiction("this list is empty"), "name at least one state");
+        }
+        Some(self.each(list.texts(), key, read))
     }
 }

@@ -10,6 +10,7 @@ use super::Timeline;
 use crate::error::{Location, Problem};
 use crate::fault_plan::{Distribution, FailureProcess};
 use crate::file::{DistributionFile, ProcessFile, TextOrTable};
+use crate::resolve::ResolvedFaults;
 use crate::yaml::Spanned;
 
 impl Timeline<'_> {
@@ -41,7 +42,11 @@ impl Timeline<'_> {
                 return;
             }
             let faults = reader.within("fault", |reader| self.faults_of(reader, fault, place));
-            let Some(faults) = faults.map(|resolved| resolved.faults) else { return };
+            let Some(ResolvedFaults { faults, task, .. }) = faults else { return };
+            if let Some((_, at)) = task {
+                let problem = Problem::Contradiction("a failure process cannot follow a task");
+                return reader.fail(at, problem, "name hosts, or use `kill_task`");
+            }
             check_repair(reader, &file.value, &faults, &at);
             let label = format!("{kind}: {name}");
             let earlier = self.process_counts.entry(label.clone()).or_default();

@@ -46,9 +46,9 @@ pub struct Bounds {
 
 impl Default for Bounds {
     fn default() -> Self {
-        use FaultKind::{Crash, Freeze, Kill, KillTask, Partition, Stop};
+        use FaultKind::{Crash, Freeze, Kill, KillTask, Partition, Stop, ZoneOutage};
         Bounds {
-            faults: vec![Crash, KillTask, Stop, Kill, Freeze, Partition],
+            faults: vec![Crash, KillTask, Stop, Kill, Freeze, Partition, ZoneOutage],
             commands: vec![CommandKind::Update, CommandKind::Drain],
             names_faults: false,
             names_commands: false,

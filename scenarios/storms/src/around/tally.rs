@@ -164,6 +164,13 @@ impl Tally {
         list
     }
 
+    /// True if no task ran in any case, or none of the steps that the search was asked to try took effect.
+    #[must_use]
+    pub fn reaches_nothing(&self, kinds: &[StepKind]) -> bool {
+        let has_no_tasks = self.exercised.cases_with_tasks == 0 && !self.services.is_empty();
+        has_no_tasks || !kinds.is_empty() && self.first_effect.is_none()
+    }
+
     fn without_tasks(&self) -> Untested {
         let (problem, fix) = if self.services.values().all(|usage| !usage.wants_tasks) {
             ("no task ran in any case, because no service has replicas", "Give a service at least one.")

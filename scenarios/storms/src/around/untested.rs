@@ -4,7 +4,7 @@ use sim_core::kernel::SortedSet;
 
 use super::base::{Base, Properties};
 use super::exercise::Gap;
-use super::kinds::{FaultKind, StepKind};
+use super::kinds::StepKind;
 use super::search::Report;
 use super::step::exact_seconds;
 use super::tally::entry;
@@ -36,10 +36,25 @@ pub fn untested(base: &Base, report: &Report, has_policy: bool) -> Vec<Untested>
     list
 }
 
-/// True if the cluster has zones, and the search was left to its default kinds of faults, which lose none.
+/// True if a search without a failure has tested nothing, or not the scenario that its file describes. `list` is that of [`untested`].
 #[must_use]
-pub fn overlooks_zones(base: &Base) -> bool {
-    !base.bounds.names_faults && base.targets.has_target(StepKind::Fault(FaultKind::ZoneOutage))
+pub fn is_vacuous(base: &Base, report: &Report, list: &[Untested]) -> bool {
+    let is_of_input = |entry: &Untested| base.has_no_effect(entry);
+    let unjudged = list.iter().filter(|entry| entry.kind == UntestedKind::Expectation).count();
+    let judges_nothing =
+        unjudged > 0 && unjudged >= base.property_count() && base.properties != Properties::OfFileAndHarness;
+    let has_nothing_to_survive = base.properties == Properties::Survival && base.survival.is_empty();
+    let reaches_nothing = report.controllers.is_none() && report.tally.reaches_nothing(&wanted_kinds(base));
+    !list.is_empty()
+        && (list.iter().any(is_of_input) || judges_nothing || has_nothing_to_survive || reaches_nothing)
+}
+
+impl Base {
+    /// True if an entry is about an input of the scenario itself.
+    #[must_use]
+    pub fn has_no_effect(&self, entry: &Untested) -> bool {
+        entry.kind != UntestedKind::Expectation && self.untested.contains(entry)
+    }
 }
 
 /// The kinds that the user has named, and those of the defaults for which the scenario has a target.

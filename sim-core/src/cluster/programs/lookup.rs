@@ -99,8 +99,7 @@ impl SimulatedCluster {
         if let Some(standalone) =
             self.standalones.containers.get(&target.task).filter(|standalone| standalone.runs())
         {
-            let server =
-                &self.setup.images.profile(&standalone.spec.task.container.image, standalone.host).server;
+            let server = self.setup.server_of(&standalone.spec.task.container, standalone.host);
             let has_port = server.has_port((TransportProtocol::Tcp, port));
             return if has_port { Ok(()) } else { Err(lack(Absence::WrongPort, false, None)) };
         }
@@ -112,7 +111,7 @@ impl SimulatedCluster {
     /// Checks that a running program accepts a connection.
     fn accepts(&self, task: TaskId, port: u16, effects: &Effects) -> Result<(), Lack> {
         let program = self.program(task);
-        let server = &self.setup.images.profile(&program.task.spec.container.image, program.host).server;
+        let server = self.setup.server_of(&program.task.spec.container, program.host);
         let reason = match program.listens_at {
             None if program.start.working_since.is_some() => Absence::Stopping,
             None => Absence::NotListening,

@@ -4,9 +4,9 @@ use std::sync::Arc;
 use super::life::{KILLED, NOT_FOUND};
 use super::{Awaited, SimulatedCluster, WaitingClient, wake_at};
 use crate::client::EngineError;
-use crate::client::programs::has_other_stop_signal;
 use crate::kernel::{Digest, SimDuration};
 use crate::model::details::{ErrorKind, LogRemark};
+use crate::model::program::usual::has_other_stop_signal;
 use crate::model::setup::tagged;
 use crate::model::standalone::{
     Connection, ContainerRestart, ImageCommand, LocalCommand, NetworkRequest, Phase, PowerLoss, Standalone,

@@ -1,9 +1,9 @@
 //! Runs the health checks that clients give to standalone containers. The check of an image alone is not run.
 use super::{SimulatedCluster, wake_at};
 use crate::client::EngineError;
-use crate::client::programs::check_verdict;
 use crate::model::TaskId;
 use crate::model::details::ErrorKind;
+use crate::model::program::usual::check_verdict;
 use crate::model::spec::HealthConfig;
 use crate::protocol::{ContainerChange, ContainerHealth, Effects};
 use crate::worker::HealthMonitor;

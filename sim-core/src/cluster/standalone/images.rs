@@ -2,11 +2,12 @@
 use std::sync::Arc;
 
 use super::SimulatedCluster;
-use crate::client::{DisplayContext, EngineError, full_command, image_table};
+use crate::client::{DisplayContext, EngineError, image_table};
 use crate::cluster::probe::Reach;
 use crate::kernel::{SimDuration, SimTime, SortIndirect};
 use crate::model::details::ErrorKind;
 use crate::model::image::ImageReference;
+use crate::model::program::image_defaults::full_command;
 use crate::model::setup::by_image::{has_image_key, image_key};
 use crate::model::setup::{HostImage, OwnImages, PullRefusal, image_name, tagged};
 use crate::model::spec::{MountKind, hex_id, with_digest};

@@ -2,24 +2,21 @@
 use shell::is_shell;
 
 use super::{SimulatedCluster, wake_at};
-use crate::client::programs::{
-    asks_for_version, executes_flag, flag_as_program, lacks_bash, lacks_stop_handler,
-};
-use crate::client::{EngineError, exposed_ports};
+use crate::client::EngineError;
 use crate::kernel::{SimDuration, SimTime};
 use crate::model::details::ErrorKind;
 use crate::model::fact::{StandaloneEvent, StandaloneFact};
 use crate::model::program::end::AT_ONCE;
+use crate::model::program::image_defaults::exposed_ports;
+use crate::model::program::usual::{asks_for_version, executes_flag, flag_as_program, lacks_bash};
 use crate::model::setup::{Exit, ImageProfile};
 use crate::model::spec::ContainerOptions;
 use crate::model::standalone::{Phase, PowerLoss, Standalone};
-use crate::model::{Fact, HostId, TaskId, TransportProtocol};
+use crate::model::{Fact, HostId, Setup, TaskId, TransportProtocol};
 use crate::protocol::{ContainerChange, Effects};
 
 /// The exit code of a process that is killed.
 pub(super) const KILLED: i32 = 137;
-/// The exit code of a process that the stop signal ends, because it has no handler.
-const TERMINATED: i32 = 143;
 /// The exit code of a process that was running when its host lost power.
 const POWER_LOST: i32 = 255;
 /// The exit code for a program that does not exist.
@@ -147,11 +144,10 @@ impl SimulatedCluster {
         effects: &mut Effects,
     ) -> bool {
         let profile = self.profile_of(id);
-        let obeys = !profile.ignores_stop
-            && !ignores_stop(self.standalone(id))
-            && grace.is_none_or(|grace| profile.stop <= grace);
+        let (spec, host) = (&self.standalone(id).spec.task.container, self.standalone(id).host);
+        let obeys = !self.setup.ignores_stop(spec, host) && grace.is_none_or(|grace| profile.stop <= grace);
         let end = if obeys {
-            Some((profile.stop, stop_code(self.standalone(id), profile)))
+            Some((profile.stop, stop_code(self.standalone(id), &self.setup)))
         } else {
             grace.map(|grace| (grace, KILLED))
         };
@@ -261,13 +257,13 @@ impl SimulatedCluster {
             self.standalones.survivors.push(host);
         }
         let ends = survive.is_none() && !keeps;
-        self.end_with_engine(host, |container, profile| ends.then(|| stop_code(container, profile)), effects);
+        self.end_with_engine(host, |container, setup| ends.then(|| stop_code(container, setup)), effects);
     }
 
     fn end_with_engine(
         &mut self,
         host: HostId,
-        code: impl Fn(&Standalone, &ImageProfile) -> Option<i32>,
+        code: impl Fn(&Standalone, &Setup) -> Option<i32>,
         effects: &mut Effects,
     ) {
         if self.standalones.waiting.iter().any(|client| client.host == host) {
@@ -276,8 +272,7 @@ impl SimulatedCluster {
         for id in self.standalone_ids(host) {
             self.give_up_start(id, effects);
             self.end_health_checks(id, effects);
-            if let Some(code) =
-                code(self.standalone(id), self.profile_of(id)).filter(|_| self.standalone(id).runs())
+            if let Some(code) = code(self.standalone(id), &self.setup).filter(|_| self.standalone(id).runs())
             {
                 self.mark_exited(id, code, effects);
                 self.record_standalone(
@@ -296,7 +291,7 @@ impl SimulatedCluster {
             return;
         }
         if self.standalones.survivors.extract_if(.., |other| *other == host).count() == 0 {
-            self.end_with_engine(host, |container, profile| Some(stop_code(container, profile)), effects);
+            self.end_with_engine(host, |container, setup| Some(stop_code(container, setup)), effects);
         }
         let now = effects.now();
         self.standalones.last_ports.remove(&host);
@@ -359,16 +354,10 @@ impl SimulatedCluster {
 }
 
 /// The exit code of a process that its engine stops.
-fn stop_code(container: &Standalone, profile: &ImageProfile) -> i32 {
-    match lacks_stop_handler(&container.spec.task.container) {
-        _ if profile.ignores_stop || ignores_stop(container) => KILLED,
-        true => TERMINATED,
-        false => i32::from(profile.stop_code),
-    }
-}
-
-/// True if the stop signal does nothing to the first process of a container.
-fn ignores_stop(container: &Standalone) -> bool {
+fn stop_code(container: &Standalone, setup: &Setup) -> i32 {
     let spec = &container.spec.task.container;
-    lacks_stop_handler(spec) && ContainerOptions::of(spec).init != Some(true)
+    match setup.ignores_stop(spec, container.host) {
+        true => KILLED,
+        false => i32::from(setup.stop_code(spec, container.host)),
+    }
 }

@@ -6,12 +6,12 @@ use std::net::Ipv4Addr;
 use std::sync::Arc;
 
 use super::SimulatedCluster;
-use crate::client::{EngineError, NetworkSummary, exposed_ports};
+use crate::client::{EngineError, NetworkSummary};
 use crate::cluster::{LeaderAnswer, View};
 use crate::kernel::SortedSet;
 use crate::manager::api::find_network_among;
-use crate::model::details::ErrorKind;
-use crate::model::details::Precondition;
+use crate::model::details::{ErrorKind, Precondition};
+use crate::model::program::image_defaults::exposed_ports;
 use crate::model::spec::hex_id;
 use crate::model::standalone::{Connection, HostPort, NetworkRequest};
 use crate::model::{

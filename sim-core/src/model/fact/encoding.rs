@@ -256,6 +256,8 @@ impl StateDigest for ProxyProblem {
             ProxyProblem::ConfigurationFile => "configuration-file",
             ProxyProblem::ConfigurationFolder => "configuration-folder",
             ProxyProblem::FlagRemoved => "flag-removed",
+            ProxyProblem::UnknownFlag => "unknown-flag",
+            ProxyProblem::PortTaken => "port-taken",
             ProxyProblem::FlagTooNew => "flag-too-new",
             ProxyProblem::UnknownLabel => "unknown-label",
             ProxyProblem::MissingProvider => "missing-provider",
@@ -284,6 +286,7 @@ fn fault_text(fault: &Fault) -> String {
             of_hosts("Kill", &format!(", containers_survive: {containers_survive}"))
         }
         Fault::Stop { .. } => of_hosts("Stop", ""),
+        Fault::Shutdown { reboots, .. } => of_hosts("Shutdown", &format!(", reboots: {reboots}")),
         Fault::Restart { .. } => of_hosts("Restart", ""),
         Fault::Readdress { host, address } => {
             format!("Readdress {{ host: HostId({}), address: {address} }}", host.0)

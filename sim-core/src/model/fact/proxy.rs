@@ -120,6 +120,10 @@ pub enum ProxyProblem {
     Ignored,
     /// A label or flag is not simulated, and without it the route of a request is unknown.
     NotSimulated,
+    /// It exits at its start, because it has no such flag.
+    UnknownFlag,
+    /// It exits at its start, because a flag needs port 8080, which one of its entry points has.
+    PortTaken,
 }
 
 impl ProxyProblem {

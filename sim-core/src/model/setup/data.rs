@@ -145,6 +145,8 @@ pub enum Reads {
     Older,
     /// Data of the versions in this range, compared by major and minor version.
     Between(DataVersion, DataVersion),
+    /// Data of this version and of later ones, up to its own.
+    Since(DataVersion),
 }
 
 impl Reads {
@@ -159,6 +161,7 @@ impl Reads {
             Reads::SameMinor => (reader.major, own_minor) == (written.major, written_minor),
             Reads::PreviousMajor => matches!(reader.major.checked_sub(written.major), Some(0 | 1)),
             Reads::Older => (reader.major, own_minor) >= (written.major, written_minor),
+            Reads::Since(oldest) => Reads::Between(oldest, reader).allows(reader, written),
             Reads::Between(oldest, newest) => {
                 Reads::Older.allows(written, oldest) && Reads::Older.allows(newest, written)
             }
@@ -169,7 +172,7 @@ impl Reads {
     #[must_use]
     pub fn is_complete(self) -> bool {
         match self {
-            Reads::Any | Reads::Older => false,
+            Reads::Any | Reads::Older | Reads::Since(_) => false,
             Reads::SameMajor | Reads::SameMinor | Reads::PreviousMajor | Reads::Between(..) => true,
         }
     }

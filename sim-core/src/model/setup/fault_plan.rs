@@ -33,6 +33,8 @@ pub struct Outage {
     pub lasts: Option<SimDuration>,
     /// The faults.
     pub faults: Arc<[Fault]>,
+    /// The task whose host they aim at. Without it, the placeholder for a host stands for the leader.
+    pub task: Option<String>,
 }
 
 /// The failure processes of a scenario, and its faults of the leader.
@@ -40,7 +42,7 @@ pub struct Outage {
 pub struct FaultPlan {
     /// The processes, in the order of their entries.
     pub processes: Vec<FailureProcess>,
-    /// The faults of the leader that the timeline has.
+    /// The faults of the timeline that aim at the leader, or at the host of a task.
     pub of_leader: Vec<Outage>,
     /// No process fails from this time on.
     pub end: SimTime,

@@ -3,7 +3,7 @@ use std::cell::Cell;
 
 use shell::file_name;
 
-use super::{ExistingService, Setup, image_name};
+use super::{ExistingService, HealthChecks, Setup, image_name};
 use crate::model::program::check::{CheckCommand, CheckVerdict, PortState};
 use crate::model::spec::{ContainerSpec, HealthConfig};
 use crate::model::{HostId, TaskState, TransportProtocol};
@@ -14,7 +14,7 @@ const USUAL_HOST: HostId = HostId(u32::MAX);
 impl CheckVerdict {
     /// The verdict on the health check of a container on a host. None if it has no check.
     ///
-    /// The command is evaluated only if the set-up asks for that, and if the image has no `health` of its own. One that
+    /// The command is evaluated unless the set-up leaves that to the images, or the image has a `health` of its own. One that
     /// fails in every container, such as `exit 1`, never passes in any set-up.
     #[must_use]
     pub fn of(container: &ContainerSpec, host: HostId, setup: &Setup) -> Option<Self> {
@@ -53,7 +53,7 @@ impl CheckVerdict {
         if check.always_fails() {
             return Some(CheckVerdict::NeverPasses { closed_port: None });
         }
-        if described.is_some() || !setup.evaluates_checks {
+        if described.is_some() || setup.health_checks == HealthChecks::ByImage {
             return Some(CheckVerdict::Described);
         }
         let test: Vec<&str> = check.test.iter().map(String::as_str).collect();
@@ -71,8 +71,9 @@ impl CheckVerdict {
                 if is_closed(port) { PortState::Closed } else { port_state(port, container, host, setup) }
             },
             lacks: &|program| {
-                let lacks = !profile.programs.is_empty()
-                    && profile.programs.iter().all(|path| file_name(path) != program);
+                let lacks = profile.lacks.iter().any(|lacking| lacking == program)
+                    || !profile.programs.is_empty()
+                        && profile.programs.iter().all(|path| file_name(path) != program);
                 if lacks {
                     missing.set(Some(program.to_owned()));
                 }
@@ -103,6 +104,9 @@ impl CheckVerdict {
 
 /// A port is closed if the image lists its ports without it, and nothing suggests that this list is incomplete.
 fn port_state(port: u16, container: &ContainerSpec, host: HostId, setup: &Setup) -> PortState {
+    if setup.only_waits(container, host) {
+        return PortState::Closed;
+    }
     let has_port = |container: &ContainerSpec| {
         setup.images.profile(&container.image, host).server.has_port((TransportProtocol::Tcp, port))
     };

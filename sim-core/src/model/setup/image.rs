@@ -68,6 +68,8 @@ pub struct ImageProfile {
     pub private: bool,
     /// The programs in the image. Default: none listed, which means that every program exists.
     pub programs: Vec<String>,
+    /// Programs that the image does not have, so that a health check which calls one fails. Default: none.
+    pub lacks: Vec<String>,
     /// The users in the image, beside root. Default: none listed, which means that every user exists.
     pub users: Vec<String>,
     /// Platforms for which the registry has the image. Default: none listed, which means all.
@@ -90,6 +92,9 @@ pub struct ImageProfile {
     pub health: HealthBehaviour,
     /// How it serves requests.
     pub server: ServerBehaviour,
+    /// True if `server` and `stop` also hold for a container whose command only waits, such as `sleep`. Default false: such a
+    /// container listens on no port, and ignores the stop signal.
+    pub serves_with_any_command: bool,
     /// What it prints, if that is known.
     pub logs: Option<ImageLogs>,
 }
@@ -123,6 +128,7 @@ impl Default for ImageProfile {
             missing: false,
             private: false,
             programs: Vec::new(),
+            lacks: Vec::new(),
             users: Vec::new(),
             platforms: Vec::new(),
             pull: SimDuration::from_secs(5),
@@ -134,6 +140,7 @@ impl Default for ImageProfile {
             exit: None,
             health: HealthBehaviour::default(),
             server: ServerBehaviour::default(),
+            serves_with_any_command: false,
             logs: None,
         }
     }

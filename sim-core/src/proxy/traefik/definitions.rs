@@ -135,7 +135,7 @@ impl Reader<'_> {
     /// Adds the definitions of the service, or says why Traefik skips it.
     fn define(&self, all: &mut Definitions, rng: &mut Stream, routing: &mut Routing) -> Result<(), Flaw> {
         let Reader { labels, service, .. } = self;
-        self.check_selection()?;
+        self.check_selection(routing)?;
         if !labels.define(HTTP)
             && let Some(kind) = STREAMS.into_iter().find(|kind| labels.define(kind))
         {
@@ -193,7 +193,7 @@ impl Reader<'_> {
     }
 
     /// Checks that Traefik looks at the service at all.
-    fn check_selection(&self) -> Result<(), Flaw> {
+    fn check_selection(&self, routing: &mut Routing) -> Result<(), Flaw> {
         let Reader { labels, options, written, .. } = self;
         let reads_both = options.provider == Provider::Swarm && options.reads_swarm_labels != Some(false);
         if reads_both && labels.has(Spelling::Docker) && labels.has(Spelling::Swarm) {
@@ -204,10 +204,21 @@ impl Reader<'_> {
             return Err((ProxyProblem::NotEnabled, String::new()));
         }
         check_constraints(options, written)?;
-        match keys::first_unknown(written) {
-            Some(label) => Err((ProxyProblem::UnknownLabel, label.clone())),
+        match keys::first_unknown(written, reads_both) {
+            Some(label) if options.has_known_labels => Err((ProxyProblem::UnknownLabel, label.clone())),
+            Some(label) => {
+                routing.notice(Some(&self.service.owner), ProxyProblem::Ignored, label);
+                Ok(())
+            }
             None => Ok(()),
         }
+    }
+
+    /// True if some router leads to the tasks of the service. Traefik's own dashboard needs a service that none uses.
+    fn gets_requests(&self) -> bool {
+        let is_internal = |(_, router): (&str, &Fields)| field(router, "service").ends_with("@internal");
+        let mut routers = self.labels.all(Section::Routers).peekable();
+        self.labels.define(HTTP) && (routers.peek().is_none() || !routers.all(is_internal))
     }
 
     fn option(&self, name: &str) -> Option<&str> {
@@ -268,7 +279,7 @@ impl Reader<'_> {
             }
             (_, _) => ProxyProblem::OtherNetwork,
         };
-        if self.labels.define(HTTP) {
+        if self.gets_requests() {
             let owner = Some(&self.service.owner);
             if let (Some(name), None) = (wanted, named) {
                 routing.notice(owner, ProxyProblem::UnknownNetwork, name);

@@ -1,4 +1,4 @@
-//! How the keys of Traefik's labels are spelt, in any version from 2.0 to 3.7. They are not case-sensitive.
+//! How the keys of Traefik's labels are spelt, in any version from 2.0 to 3.8. They are not case-sensitive.
 use crate::model::Labels;
 
 /// The first part of each key.
@@ -14,7 +14,7 @@ pub const SECOND_PARTS: [(&str, &[&str]); 7] = [
     ("tcp", &["routers", "services", "middlewares"]),
     ("udp", &["routers", "services"]),
     ("tls", &[]),
-    ("docker", &["network", "lbswarm"]),
+    ("docker", &["network", "lbswarm", "allownonrunning"]),
     ("swarm", &["network", "lbswarm"]),
 ];
 
@@ -23,7 +23,7 @@ const FIELDS: [(&str, &str); 7] = [
     ("", "routers services middlewares models serverstransports"),
     (
         "routers.*",
-        "entrypoints middlewares service rule parentrefs rulesyntax priority tls observability defaultrule",
+        "entrypoints middlewares service rule parentrefs rulesyntax priority tls observability defaultrule respondingtimeouts",
     ),
     ("routers.*.tls", "options certresolver domains"),
     ("services.*", "loadbalancer middlewares highestrandomweight weighted mirroring failover"),
@@ -37,7 +37,7 @@ const FIELDS: [(&str, &str); 7] = [
         "middlewares.*",
         "addprefix stripprefix stripprefixregex replacepath replacepathregex chain ipwhitelist ipallowlist headers \
          encodedcharacters errors ratelimit redirectregex redirectscheme basicauth digestauth forwardauth inflightreq \
-         buffering circuitbreaker compress passtlsclientcert retry contenttype grpcweb plugin",
+         buffering circuitbreaker compress passtlsclientcert retry contenttype grpcweb plugin tap",
     ),
 ];
 
@@ -107,9 +107,16 @@ pub fn path(key: &str) -> Option<String> {
         .map(|(_, rest)| rest.to_ascii_lowercase())
 }
 
-/// The first label with a field that Traefik does not have.
-pub(super) fn first_unknown(labels: &Labels) -> Option<&String> {
-    labels.keys().find(|key| path(key).is_some_and(|path| path.strip_prefix("http.").is_some_and(is_unknown)))
+/// The first label with a field that Traefik does not have. A version that does not read `traefik.swarm.*` ignores those.
+pub(super) fn first_unknown(labels: &Labels, reads_swarm_labels: bool) -> Option<&String> {
+    let has_unknown_field = |path: String| match path.split_once('.') {
+        Some(("http", rest)) => is_unknown(rest),
+        Some((provider, option)) if provider == "docker" || provider == "swarm" && reads_swarm_labels => {
+            SECOND_PARTS.iter().any(|(name, options)| *name == provider && !options.contains(&option))
+        }
+        Some(_) | None => false,
+    };
+    labels.keys().find(|key| path(key).is_some_and(has_unknown_field))
 }
 
 fn is_unknown(key: &str) -> bool {

@@ -12,6 +12,18 @@ use crate::proxy::{Informant, POLL_MIN, ProxySettings, values};
 const POLL: SimDuration = SimDuration::from_secs(15);
 const DIAL_TIMEOUT: SimDuration = SimDuration::from_secs(30);
 const DASHBOARD_PORT: u16 = 8080;
+/// The entry point that Traefik adds for its dashboard, its ping and its metrics.
+const OWN_ENTRY_POINT: &str = "traefik";
+/// The services of the provider `internal`, each with the flag that it needs.
+const INTERNAL_SERVICES: [(&str, Option<&str>); 7] = [
+    ("api", Some("api")),
+    ("dashboard", Some("api")),
+    ("ping", Some("ping")),
+    ("prometheus", Some("metrics.prometheus")),
+    ("rest", Some("providers.rest")),
+    ("acme-http", None),
+    ("noop", None),
+];
 const SOCKET: &str = "/var/run/docker.sock";
 /// The function that stands in a rule for a template, which is not simulated.
 pub(super) const TEMPLATE: &str = "defaultrule";
@@ -42,6 +54,10 @@ pub(super) struct Options {
     pub(super) has_file_provider: bool,
     /// The option because of which it exits at its start.
     pub(super) rejection: Option<(ProxyProblem, String)>,
+    /// False if its version may have labels that are not known here.
+    pub(super) has_known_labels: bool,
+    /// The internal services that no flag enables. Empty if a file may do that.
+    disabled_services: Vec<&'static str>,
     /// True with `--api.insecure`.
     has_open_dashboard: bool,
     socket: String,
@@ -119,7 +135,8 @@ impl Options {
             let variables = values::variables(container, "TRAEFIK_").into_iter();
             settings = variables.map(|(name, value)| (name.replace('_', "."), value)).collect();
         }
-        let rejection = start::rejection(major, &source, &flags, &settings);
+        let rejection = start::rejection(major, &source, &flags, &settings)
+            .or_else(|| start::unknown_flag(version, &source, container, &flags));
         if matches!(source, Source::File(_)) {
             settings.clear();
         }
@@ -153,6 +170,8 @@ impl Options {
                 || provider == Provider::Swarm && has(&settings, "providers.docker"),
             has_file_provider: has(&settings, "providers.file"),
             rejection,
+            has_known_labels: version.is_none_or(Version::is_in_tables),
+            disabled_services: Vec::new(),
             has_open_dashboard: false,
             socket: SOCKET.to_owned(),
             entry_points: SortedMap::new(),
@@ -173,6 +192,9 @@ impl Options {
         let defined = std::mem::take(&mut options.entry_points).into_iter().filter(|_| !may_have_file);
         options.entry_points =
             defined.map(|(name, entry_point)| (as_spelt(name, container), entry_point)).collect();
+        if !may_have_file && provider != Provider::Assumed {
+            options.apply_defaults(&settings);
+        }
         if let Some((problem, flag)) = options.rejection.clone() {
             (options.provider, options.asks) = (Provider::Unusable(problem), Informant::Resolver);
             options.notices = vec![(problem, flag)];
@@ -200,6 +222,35 @@ impl Options {
             has_new_rules: !self.has_old_rules,
             reads_swarm_labels: self.reads_swarm_labels,
         }
+    }
+
+    /// Adds what Traefik does by itself if `settings` are all that it has.
+    fn apply_defaults(&mut self, settings: &start::Settings) {
+        let disabled =
+            INTERNAL_SERVICES.iter().filter(|(_, flag)| flag.is_some_and(|flag| !has(settings, flag)));
+        self.disabled_services = disabled.map(|(name, _)| *name).collect();
+
+        if self.entry_points.keys().all(|name| name == OWN_ENTRY_POINT) {
+            self.entry_points
+                .insert("http".to_owned(), EntryPoint { port: Some(80), ..EntryPoint::default() });
+        }
+
+        // These get an entry point of their own, unless they are given another one.
+        let is_moved = |flag: &str| {
+            has(settings, &format!("{flag}.entrypoint")) || has(settings, &format!("{flag}.manualrouting"))
+        };
+        let needs_port = |flag: &&str| has(settings, flag) && !is_moved(flag);
+        let is_taken = self.entry_points.values().any(|entry_point| entry_point.port == Some(DASHBOARD_PORT));
+        if is_taken && !self.entry_points.contains_key(OWN_ENTRY_POINT) && self.rejection.is_none() {
+            let flag = ["api.insecure", "ping", "metrics.prometheus"].into_iter().find(needs_port);
+            self.rejection = flag.map(|flag| (ProxyProblem::PortTaken, format!("--{flag}")));
+        }
+    }
+
+    /// True if it certainly has no service `NAME@internal`.
+    pub(super) fn lacks_internal_service(&self, name: &str) -> bool {
+        let is_unknown = self.has_known_labels && INTERNAL_SERVICES.iter().all(|(known, _)| *known != name);
+        is_unknown || self.disabled_services.contains(&name)
     }
 
     /// Notes what is assumed about the file and the socket.

@@ -1,4 +1,8 @@
 //! What Traefik finds in its container at its start: its configuration file, flags of other versions, and the Docker socket.
+use shell::is_shell;
+
+use super::flags;
+use super::version::Version;
 use crate::model::spec::ContainerSpec;
 use crate::model::{ProxyProblem, unix_path};
 
@@ -81,6 +85,26 @@ pub(super) fn rejection(
         }
         _ => None,
     }
+}
+
+/// The first flag because of which a version exits, because it does not have it. Flags are not read beside a file.
+pub(super) fn unknown_flag(
+    version: Option<Version>,
+    source: &Source,
+    container: &ContainerSpec,
+    flags: &Settings,
+) -> Option<(ProxyProblem, String)> {
+    // Flags in a script may be those of other programs.
+    let words = container.command.iter().chain(&container.args);
+    let runs_script = words
+        .into_iter()
+        .next()
+        .is_some_and(|first| is_shell(first) || first.contains(' ') && !first.starts_with('-'));
+    let version = version.filter(|_| *source == Source::Settings && !runs_script)?;
+    // The flags of Traefik 1 have their own explanation.
+    let (name, _) =
+        flags.iter().find(|(name, _)| !name.starts_with("docker") && flags::is_unknown(name, version))?;
+    Some((ProxyProblem::UnknownFlag, format!("--{name}")))
 }
 
 /// True if a mount provides the socket at a path. In the image, `/var/run` is a link to `/run`.

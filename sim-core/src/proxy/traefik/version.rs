@@ -27,6 +27,11 @@ impl Version {
         self.0[0]
     }
 
+    /// True if the tables of flags and labels were checked against its series. A later one may have any other.
+    pub(super) fn is_in_tables(self) -> bool {
+        self <= Version([3, 8, u32::MAX])
+    }
+
     /// True if it knows the labels with a spelling.
     #[must_use]
     pub fn reads(self, spelling: Spelling) -> bool {

@@ -1,4 +1,5 @@
 //! A test harness with real meshes, a stand-in for gossip, and traffic.
+use crate::model::ServiceSpec;
 use std::net::Ipv4Addr;
 use std::sync::Arc;
 
@@ -98,7 +99,7 @@ impl TrafficHarness {
         let program = Program {
             service: test_task.service.clone(),
             image: test_task.image.clone(),
-            spec: Default::default(),
+            spec: ServiceSpec::replicated("", &test_task.image, 1).task,
         };
         let order = NetworkOrder::Start { task: test_task.task, program, host_ports: Vec::new() };
         self.order(test_task.host, &order);

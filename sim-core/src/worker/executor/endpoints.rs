@@ -113,7 +113,7 @@ impl Owner<'_> {
     /// Announces that the program closes its port, if it does so at the stop signal.
     pub(super) fn close_port(&self, effects: &mut Effects) {
         let on_stop = self.site.setup.on_stop_of(&self.task.spec.container.image);
-        if on_stop != OnStop::KeepServing && !self.profile().ignores_stop {
+        if on_stop != OnStop::KeepServing && !self.ignores_stop() {
             effects.order(NetworkOrder::Signal { task: self.task.id, on_stop });
         }
     }

@@ -7,6 +7,8 @@
 mod monitor;
 mod series;
 
+use shell::file_name;
+
 pub(crate) use self::monitor::HealthMonitor;
 pub(crate) use self::series::{CheckResult, CheckSeries};
 use crate::kernel::SimDuration;
@@ -39,6 +41,8 @@ pub(super) struct HealthCheck {
     end: End,
     /// The time that its command takes, if it passes even while the program does not listen.
     always_passes_after: Option<SimDuration>,
+    /// The age from which the program no longer answers the request that its command makes.
+    unanswered_from: Option<SimDuration>,
 }
 
 /// True if a container of this image is checked.
@@ -51,10 +55,18 @@ impl HealthCheck {
     pub(super) fn of_container(container: &ContainerSpec, host: HostId, setup: &Setup) -> Option<Self> {
         let image = setup.images.profile(&container.image, host);
         let check = HealthCheck::of(container.health.as_ref(), image.health.check.as_ref())?;
-        if check.end.is_failure() || !setup.evaluates_checks {
+        if check.end.is_failure() {
             return Some(check);
         }
-        Some(check.with_verdict(&CheckVerdict::of(container, host, setup)?))
+        let verdict = CheckVerdict::of(container, host, setup)?;
+
+        // A program that hangs still accepts connections, which is all that `nc -z` asks for.
+        let words =
+            container.health.iter().flat_map(|check| &check.test).flat_map(|part| part.split_whitespace());
+        let waits_for_answer = matches!(verdict, CheckVerdict::AsksProgram { .. })
+            && words.map(file_name).any(|word| ["curl", "wget"].contains(&word));
+        let unanswered_from = image.server.hangs_after.filter(|_| waits_for_answer);
+        Some(HealthCheck { unanswered_from, ..check.with_verdict(&verdict) })
     }
 
     /// This check with what the evaluation of its command has found.
@@ -79,6 +91,7 @@ impl HealthCheck {
             retries: if check.retries > 0 { check.retries } else { RETRIES_DEFAULT },
             end: check.end(),
             always_passes_after: None,
+            unanswered_from: None,
         })
     }
 
@@ -93,7 +106,10 @@ impl HealthCheck {
             if let Some(takes) = self.always_passes_after {
                 return (age + takes, HealthVerdict::Healthy);
             }
-            if !self.end.is_failure() && passes(behaviour, age) {
+            if !self.end.is_failure()
+                && passes(behaviour, age)
+                && self.unanswered_from.is_none_or(|from| age < from)
+            {
                 return (age, HealthVerdict::Healthy);
             }
             failures += u32::from(age >= self.start_period);
@@ -106,10 +122,14 @@ impl HealthCheck {
 
     /// The age at which a container that became healthy at the age `since` becomes unhealthy, if it ever does.
     pub(super) fn decline(&self, behaviour: &HealthBehaviour, since: SimDuration) -> Option<SimDuration> {
-        let failing = behaviour.unhealthy_after.filter(|_| self.always_passes_after.is_none())?;
+        let failing = behaviour
+            .unhealthy_after
+            .or(self.unanswered_from)
+            .filter(|_| self.always_passes_after.is_none())?;
         let healthy = failing.saturating_sub(since).as_nanos();
         let first = healthy.div_ceil(self.interval.as_nanos()).max(1);
-        let (further, failure) = (u64::from(self.retries) - 1, self.failure(behaviour));
+        let further = u64::from(self.retries) - 1;
+        let failure = if self.unanswered_from.is_some() { self.timeout } else { self.failure(behaviour) };
         Some(since + self.interval.times(first) + failure + (self.interval + failure).times(further))
     }
 

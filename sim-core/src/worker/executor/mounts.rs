@@ -3,6 +3,8 @@
 use std::borrow::Cow;
 
 use super::ExecutorHost;
+use crate::model::host_paths::{is_of_system, is_on_every_host};
+use crate::model::setup::HostSetup;
 use crate::model::spec::{Mount, MountKind};
 use crate::model::template::is_template;
 use crate::model::{Task, unix_path};
@@ -57,14 +59,21 @@ pub(super) fn invalid_mount(mounts: &[Mount]) -> Option<Cow<'static, str>> {
 
 impl ExecutorHost {
     /// The source of the first bind mount that does not exist on this host. A folder exists together with those above
-    /// it. If no host of the scenario lists folders, all exist that the lab shell has not reported missing.
+    /// it. If no host of the scenario lists folders, all exist that the lab shell has not reported missing. So does a path
+    /// of the system that no host lists.
     pub(super) fn missing_source<'a>(&self, mounts: &'a [Mount], effects: &Effects) -> Option<&'a str> {
         let hosts = &self.setup.hosts;
         let exists = |source: &str| {
-            let here = &hosts[self.host];
-            here.folders.iter().any(|folder| unix_path::is_within(folder, source))
+            let lists_it =
+                |host: &HostSetup| host.folders.iter().any(|folder| unix_path::is_within(folder, source));
+            let is_assumed = || match is_of_system(source) {
+                true => !hosts.values().any(lists_it),
+                false => hosts.values().all(|host| host.folders.is_empty()),
+            };
+            lists_it(&hosts[self.host])
+                || is_on_every_host(source)
                 || is_shared_folder(&self.setup.shared_folders, source)
-                || hosts.values().all(|host| host.folders.is_empty())
+                || is_assumed()
         };
         let is_reported =
             |source: &str| effects.infrastructure.missing_paths.contains(&(self.host, source.to_owned()));

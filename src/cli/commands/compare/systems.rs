@@ -1,6 +1,8 @@
 //! `swarm-sim compare --also kubernetes`: one scenario under both systems, over many seeds.
 
 use rayon::prelude::*;
+use reports::locale::Locale;
+use reports::wording::lasting::unexpected_sentence;
 use reports::{Table, Text, Tone, counted, on_one_line, plural};
 use scenarios::kubernetes::{self, Comparison, End, Measure, Metric, Value};
 use scenarios::runner::{self, NoRunObserver, RunOptions};
@@ -10,7 +12,7 @@ use sweeps::Spread;
 use sweeps::untested::UntestedRuns;
 
 use super::super::{simulate, stack_for_both, take_cluster_values};
-use crate::arguments::CompareArguments;
+use crate::arguments::{CompareArguments, RunPurpose};
 use crate::failure::CliError;
 use crate::source::{Input, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
@@ -80,7 +82,13 @@ pub(super) fn run(
         runner::run(&scenario, RunOptions::default(), &mut NoRunObserver)
     })?;
     let file = outcome.untested().first().map(|entry| entry.file.clone()).unwrap_or_default();
-    super::print_untested(&[(file, UntestedRuns::of_run(outcome.untested().to_vec()))], arguments.strict)
+    let gates = arguments.verdict.gates(RunPurpose::Exploration);
+    let status =
+        super::print_untested(&[(file, UntestedRuns::of_run(outcome.untested().to_vec()))], gates.untested)?;
+    match unexpected_sentence(&outcome.unexpected_harm(&scenario), Locale::ENGLISH).filter(|_| gates.harm) {
+        Some(sentence) => output::print_plain(&format!("{sentence}\n")).map(|()| ExitStatus::Failed),
+        None => Ok(status),
+    }
 }
 
 /// The metrics of a run that compare the systems, and sentences about those that are left out or that chance decides.

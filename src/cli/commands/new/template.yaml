@@ -3,7 +3,7 @@ name: first
 about: A worker crashes, and Swarm replaces its task.
 
 # The hosts are manager-1 to manager-3, and worker-1 to worker-3. As in a real swarm, equal nodes are chosen at random.
-cluster: { managers: 3, workers: 3, settings: { ties: seeded } }
+cluster: { managers: 3, workers: 3 }
 
 # What happens, in virtual time: docker commands, faults and traffic.
 timeline:

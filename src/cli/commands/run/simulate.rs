@@ -14,7 +14,7 @@ use sim_core::{Simulation, View};
 
 use super::load::Loaded;
 use super::print::writes_json;
-use crate::arguments::RunArguments;
+use crate::arguments::{InputKind, RunArguments, RunPurpose};
 use crate::failure::CliError;
 use crate::files::{NewFile, Output, Transaction};
 use crate::progress::RunBar;
@@ -56,11 +56,14 @@ pub(super) fn simulate(
     secrets::allow_output_of(&outcome);
     controllers::check(&outcome)?;
     controllers::remark_on_failed_ticks(&outcome);
+    let has_other_end = arguments.selection.until.is_some();
+    let kind = InputKind::of(source.is_stack, source.year.is_some());
+    let purpose = RunPurpose::of(!scenario.expectations.is_empty(), kind, has_other_end);
     outcome.notes = VerdictNotes {
         untested: source.untested(scenario, &outcome),
-        is_strict: arguments.strict,
         unexpected: outcome.unexpected_harm(scenario),
-        fails_on_harm: arguments.fail_on.is_some(),
+        gates: arguments.verdict.gates(purpose),
+        is_exploration: has_other_end && !scenario.expectations.is_empty(),
         controllers: outcome.notes.controllers.clone(),
     };
 

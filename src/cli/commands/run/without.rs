@@ -1,4 +1,9 @@
 //! `swarm-sim run --without`: how a run that lacks some entries of the timeline differs from the full one.
+use reports::analysis::untested::Untested;
+use reports::analysis::verdict_notes::VerdictNotes;
+use reports::formats::json::harm_json;
+use reports::formats::untested::{UNTESTED_MAX, untested_section};
+use reports::wording::lasting::unexpected_sentence;
 use reports::wording::time::time_as_written;
 use reports::{Text, Tone, say};
 use scenarios::entries::{EntryKind, WrittenEntry};
@@ -11,7 +16,7 @@ use serde_json::json;
 use sim_core::kernel::{SimDuration, SortIndirect};
 use sim_core::record::Keep;
 
-use crate::arguments::{EntryName, Format, RunArguments};
+use crate::arguments::{EntryName, Format, RunArguments, RunPurpose};
 use crate::commands::{load, scenario_options, simulate};
 use crate::controllers::{self, Programs};
 use crate::failure::CliError;
@@ -53,6 +58,14 @@ pub(super) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     let (first, second) = (first?, second?);
     controllers::check(&first).and(controllers::check(&second))?;
     let differences = Difference::all((&full, &first), (&rest, &second));
+    let notes = VerdictNotes {
+        untested: second.untested().to_vec(),
+        unexpected: second.unexpected_harm(&rest),
+        gates: arguments.verdict.gates(RunPurpose::Exploration),
+        ..VerdictNotes::default()
+    };
+    let status = if notes.fails() { ExitStatus::Failed } else { ExitStatus::Passed };
+
     if arguments.format == Format::Json {
         let entry = |entry: &&WrittenEntry| json!({ "line": entry.lines.start(), "at_ns": entry.at.as_nanos(), "text": entry.text });
         let object = json!({
@@ -61,9 +74,11 @@ pub(super) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
             "ended_ns": until.as_nanos(),
             "without": entries.iter().map(entry).collect::<Vec<_>>(),
             "differences": differences.iter().map(Difference::json).collect::<Vec<_>>(),
+            "untested": notes.untested.iter().map(Untested::json).collect::<Vec<_>>(),
+            "unexpected_harm": notes.unexpected.iter().map(harm_json).collect::<Vec<_>>(),
         });
         output::print_plain(&format!("{object:#}\n"))?;
-        return Ok(ExitStatus::Passed);
+        return Ok(status);
     }
     let mut report = Text::new();
     for WrittenEntry { lines, at, text, .. } in entries {
@@ -78,8 +93,13 @@ pub(super) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
     if differences.is_empty() {
         report.plain(format!("  {}\n", say!(locale, "without-same")));
     }
+    report.append(untested_section(&notes.untested, UNTESTED_MAX, locale));
+    if let Some(sentence) = unexpected_sentence(&notes.unexpected, locale) {
+        report.push(Tone::Bad, sentence);
+        report.end_line();
+    }
     output::print(&report)?;
-    Ok(ExitStatus::Passed)
+    Ok(status)
 }
 
 /// The only entry with a line or a time.

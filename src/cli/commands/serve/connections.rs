@@ -14,7 +14,7 @@ use tokio::sync::Semaphore;
 use tokio::time::timeout;
 use tokio_rustls::TlsAcceptor;
 
-use crate::http::READ_TIMEOUT;
+use crate::http::{EscapedQuotes, READ_TIMEOUT};
 
 /// How many connections there can be at once.
 pub(super) const CONNECTIONS_MAX: usize = 1_000;
@@ -64,7 +64,7 @@ async fn answer(connection: impl AsyncRead + AsyncWrite + Unpin + Send + 'static
         request.extensions_mut().insert(number);
         router.call(request)
     });
-    let connection = http.serve_connection(TokioIo::new(connection), service);
+    let connection = http.serve_connection(TokioIo::new(EscapedQuotes::new(connection)), service);
     // Errors only concern the client.
     let _ = connection.with_upgrades().await;
 }

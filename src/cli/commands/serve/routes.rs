@@ -13,7 +13,7 @@ use sim_core::model::HostId;
 use super::connections::ConnectionNumber;
 use super::origin::{Reach, refusal};
 use super::{Served, simulator, streams};
-use crate::http::{has_credentials, read_body, to_http};
+use crate::http::{check_content_type, has_credentials, read_body, to_http};
 
 /// How often a pending request polls for its response.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
@@ -59,7 +59,9 @@ async fn answer(State(address): State<Address>, mut request: axum::extract::Requ
     if let Some(path) = target.strip_prefix("/simulator") {
         return simulator::answer(&address.served, path, &parts, body).await;
     }
-    let mut request = match Request::new(parts.method.as_str(), &target, body) {
+    let mut request = match check_content_type(&parts, &body)
+        .and_then(|()| Request::new(parts.method.as_str(), &target, body))
+    {
         Ok(request) => request,
         Err(refused) => return to_http(&refused, false),
     };

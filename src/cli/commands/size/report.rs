@@ -50,7 +50,7 @@ impl Search<'_> {
         if shown.untried_deployments > 0 && self.is_enough(shown) {
             let untried = counted(shown.untried_deployments, "further deployment");
             notes.push(format!(
-                "Left out to save time: {untried}. To try more, sweep the files of --scenarios with --ties seeded."
+                "Left out to save time: {untried}. To try more, sweep the files of --scenarios."
             ));
         }
         notes.push(capacity::sentence(&shown.scenario.setup));

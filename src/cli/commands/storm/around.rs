@@ -10,7 +10,7 @@ use scenarios::{Scenario, ScenarioOptions, zones};
 use sim_core::kernel::SortIndirect;
 use storms::around::{
     Base, Bounds, CONTROLLER_RUNS, Case, CaseFork, Changes, CommandKind, CrashPoints, FaultKind, Forks,
-    Outcome, Properties, RECOVERY_TICKS, Report, search, search_controllers, untested,
+    Outcome, Properties, RECOVERY_TICKS, Report, is_vacuous, search, search_controllers, untested,
 };
 
 use super::super::{scenario_folder, simulate};
@@ -21,7 +21,7 @@ use crate::commands::scenario_folder::ScenarioFolder;
 use crate::controllers::Programs;
 use crate::failure::CliError;
 use crate::files::{Content, Transaction, check_folder, head, is_in_same_folder};
-use crate::source::{Destination, Input, StackOptions};
+use crate::source::{Destination, Input, ScenarioSource, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
 
 /// The beginning of the scenarios that it writes.
@@ -74,7 +74,7 @@ pub(super) fn run(
     let parse = move |text: &str| owned_source.parse_text(text);
     let base = simulate(&scenario, &source.label, || {
         progress::counting("run 1 of 2 without faults", progress::Unit::VirtualSeconds, || {
-            Base::new(&text, Arc::new(parse), source.is_stack, properties, bounds(arguments))
+            Base::new(&text, Arc::new(parse), source.is_stack, properties, bounds(arguments, &source))
         })
     })??;
     if base.property_count() == 0 {
@@ -127,6 +127,7 @@ pub(super) fn run(
     let files: Vec<(String, String)> = files.collect();
     let paths: Vec<_> = files.iter().map(|(name, _)| out.join(name)).collect();
     let untested = untested(&base, &found, false);
+    let is_strict = is_strict || is_vacuous(&base, &found, &untested);
     let commands = &arguments.controllers.controllers;
     let answer = Answer {
         base: &base,
@@ -249,10 +250,12 @@ fn run_group(base: &Base, cases: Vec<(usize, Case)>, bar: &ProgressBar) -> Vec<(
     outcomes.into_iter().flatten().collect()
 }
 
-fn bounds(arguments: &AroundArguments) -> Bounds {
+fn bounds(arguments: &AroundArguments, source: &ScenarioSource) -> Bounds {
     let AroundArguments { faults, at_once, no_repair, .. } = arguments;
     let mut bounds = Bounds { at_once: usize::from(*at_once), are_repaired: !no_repair, ..Bounds::default() };
     bounds.steps = bounds.steps.max(bounds.at_once);
+    // Nobody has declared the zones of an assumed cluster.
+    bounds.faults.retain(|kind| *kind != FaultKind::ZoneOutage || !source.has_assumed_labels);
     let names = [
         (StormKind::Crash, FaultKind::Crash),
         (StormKind::KillTask, FaultKind::KillTask),

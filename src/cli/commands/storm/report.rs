@@ -15,7 +15,6 @@ use serde_json::{Value, json};
 use sim_core::kernel::SortedSet;
 use storms::around::{
     Base, ControllerReport, Exercised, Found, Need, RECOVERY_TICKS, Report, Window, coverage, noun,
-    overlooks_zones,
 };
 use trials::whole_seconds;
 
@@ -86,9 +85,6 @@ impl Answer<'_> {
         }
         blocks.extend(self.untested_blocks());
         blocks.extend(moments::sentences(report).into_iter().map(Block::plain));
-        if overlooks_zones(base) {
-            blocks.push(Block::plain("Not tried: the outage of a whole zone (--faults zone)."));
-        }
         blocks.extend(capacity::site_lines(&base.sites, source).iter().map(Block::faint));
         blocks.extend(assumptions(base, report, source).iter().map(|line| Block::faint(on_one_line(line))));
         blocks
@@ -156,9 +152,10 @@ impl Answer<'_> {
             None if self.findings.anyway.is_some() => format!("{label} fails even without an added fault."),
             None if !self.untested.is_empty() => {
                 let count = self.untested.len() as u64;
-                let effect = if self.is_strict { "fails" } else { "would fail" };
+                let effect =
+                    if self.is_strict { "so the search fails" } else { "which would fail with --strict" };
                 format!(
-                    "No failure of {label} in {}. But {count} {} not tested, which {effect} with --strict.",
+                    "No failure of {label} in {}. But {count} {} not tested, {effect}.",
                     coverage(self.report),
                     plural(count, "item was", "items were")
                 )

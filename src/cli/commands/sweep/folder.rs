@@ -10,6 +10,7 @@ use sweeps::{Results, Runner, Summary, Sweep, SweepError, arrow, csv, distributi
 
 use super::shards;
 use crate::ExitStatus;
+use crate::arguments::{InputKind, RunPurpose, VerdictArguments};
 use crate::commands::storm;
 use crate::failure::CliError;
 use crate::files::{self, Content, Output, Transaction, head, is_chart, is_temporary, read_regular};
@@ -174,18 +175,21 @@ impl Folder {
     pub(super) fn publish(
         &self,
         sweep: &Sweep,
-        results: &Results,
-        is_strict: bool,
+        mut results: Results,
+        verdict: VerdictArguments,
         mut transaction: Transaction,
     ) -> Result<ExitStatus, CliError> {
-        let rows = &results.rows;
+        let has_expectations = results.rows.iter().any(|row| !row.expectations.is_empty());
+        let kind = InputKind::of(sweep.is_stack, sweep.year_assumptions.is_some());
+        results.judge(verdict.gates(RunPurpose::of(has_expectations, kind, sweep.has_other_end())));
+        let (results, rows) = (&results, &results.rows);
         transaction.write(self.output(CSV), &csv(rows))?;
         for (name, table) in [(PARQUET, parquet(rows)), (ARROW, arrow(rows))] {
             transaction.write_with(self.output(name).with(Content::Public), |out| out.write_all(&table))?;
         }
         if let Some(minutes) = sweep.storm_minutes() {
             transaction.commit()?;
-            let status = storm::publish(rows, is_strict, |seed| {
+            let status = storm::publish(rows, verdict.strict, |seed| {
                 format!("swarm-sim storm --seeds {seed}..{} --minutes {minutes}", seed + 1)
             })?;
             output::print_remark(&format!("All runs are in {}", quoted(&self.path)));
@@ -211,9 +215,6 @@ impl Folder {
         output::print_plain(&summary.text())?;
         output::print_remark(&remark);
         output::print_remark(&format!("All runs, tables and charts are in {}", quoted(&self.path)));
-        if is_strict && !results.untested.is_empty() {
-            return Ok(ExitStatus::Failed);
-        }
         Ok(if rows.iter().all(|row| row.passed) { ExitStatus::Passed } else { ExitStatus::Failed })
     }
 }

@@ -8,10 +8,11 @@ use sweeps::{CheckedResults, Results, Runner};
 
 use super::folder::{Folder, MANIFEST, Purpose, in_file, read_results, read_sweep};
 use super::{NOT_REPRODUCED, other_version, results_file, run_seeds};
+use crate::arguments::VerdictArguments;
 use crate::failure::CliError;
 use crate::files::{Content, NewFile, Output, Transaction, entries, is_same_file};
-use crate::output::quoted;
-use crate::{ExitStatus, output, parallel, progress};
+use crate::output::{self, quoted};
+use crate::{ExitStatus, parallel, progress};
 
 /// The file of a shard, and its seeds.
 struct Shard {
@@ -60,7 +61,11 @@ pub(super) fn run(path: &Path, jobs: Option<u16>) -> Result<ExitStatus, CliError
 }
 
 /// Checks and merges the results of all shards.
-pub(super) fn merge(path: &Path, jobs: Option<u16>, is_strict: bool) -> Result<ExitStatus, CliError> {
+pub(super) fn merge(
+    path: &Path,
+    jobs: Option<u16>,
+    verdict: VerdictArguments,
+) -> Result<ExitStatus, CliError> {
     // A folder that is not ours does not get a lock.
     read_sweep(&path.join(MANIFEST))?;
     let folder = Folder::lock(path)?;
@@ -91,7 +96,7 @@ pub(super) fn merge(path: &Path, jobs: Option<u16>, is_strict: bool) -> Result<E
     }
     transaction
         .write(results_file(folder.runs(), &runner, runner.sweep().seeds(), &results.text)?, &results.text)?;
-    let status = folder.publish(runner.sweep(), &results, is_strict, transaction)?;
+    let status = folder.publish(runner.sweep(), results, verdict, transaction)?;
     if runner.sweep().may_contain_secrets() {
         output::print_remark(&format!("warning: {SECRETS}. Remove them before you share the folder."));
     }

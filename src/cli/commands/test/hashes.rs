@@ -18,6 +18,7 @@ const FILE: &str = "hashes.txt";
 const VERSION_PREFIX: &str = "#pinned-by-";
 /// The version that wrote no version line.
 const FIRST_VERSION: &str = "0.1.0";
+const SEEDED_TIES_SINCE: &str = "0.7.0";
 const THIS_VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// The pinned hashes of a folder.
@@ -104,6 +105,9 @@ impl Pin {
         let advice = match release_number(version) > release_number(THIS_VERSION) {
             true => {
                 "upgrade swarm-sim, or pin this version's hash with --update; CHANGELOG.md lists what differs"
+            }
+            false if release_number(version) < release_number(SEEDED_TIES_SINCE) => {
+                "since 0.7.0, the seed breaks ties and known images apply everywhere, which changes most hashes; --update pins the new one"
             }
             false => "CHANGELOG.md lists the results that were corrected since; --update pins the new hash",
         };

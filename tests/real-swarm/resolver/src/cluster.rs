@@ -15,7 +15,6 @@ pub(crate) fn json(setup: &Setup, refusals: &mut Refusals) -> Value {
         settings,
         shared_folders,
         shell,
-        evaluates_checks,
         initial_state,
         networking,
         // The rest describes images and requests, which other modules read, or only how the simulator runs.
@@ -28,7 +27,6 @@ pub(crate) fn json(setup: &Setup, refusals: &mut Refusals) -> Value {
     let adopts_address = setup.commands().any(|command| command.adopts_address.is_some());
     refusals.add_if(adopts_address, "a host of the rig keeps its address");
     refusals.add_if(shell.is_some(), "the player does not play scripts");
-    refusals.add_if(*evaluates_checks, "the player's images do not run the commands of health checks");
     refusals.add_if(
         *initial_state != InitialState::default(),
         "a real swarm starts with all nodes Ready and the standard ingress network",

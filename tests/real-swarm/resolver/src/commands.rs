@@ -8,6 +8,7 @@ use sim_core::model::command::{
     ClientWait, FileCommand, NetworkCommand, NodeCommand, ServiceCommand, SpecChange, StackCommand,
     SwarmCommand, VolumeCommand,
 };
+use sim_core::model::program::check::CheckVerdict;
 use sim_core::model::setup::{ClientCommand, Stimulus};
 use sim_core::model::spec::{Mount, MountKind};
 use sim_core::model::standalone::LocalCommand;
@@ -244,7 +245,10 @@ impl Collector<'_> {
         }
         if let Some(health) = &container.health {
             let reason = "the player's images do not run the commands of health checks";
-            self.refusals.add_if(health.always_fails(), reason);
+            let verdict = CheckVerdict::on_usual_host(container, self.setup);
+            let ignores_program =
+                verdict.is_some_and(|verdict| verdict.never_passes() || verdict.always_passes());
+            self.refusals.add_if(ignores_program, reason);
             if let [kind, program, ..] = &health.test[..]
                 && kind == "CMD"
             {

@@ -72,22 +72,37 @@ fn of_service(condition: &ServiceCondition) -> Option<Value> {
         ServiceCondition::Replicas { running, desired } => is("replicas", &format!("{running}/{desired}")),
         ServiceCondition::Pending(bounds) => within("pending", *bounds),
         ServiceCondition::Tasks(bounds) => within("tasks", *bounds),
-        ServiceCondition::Update(state) => is("update", state.map_or("none", |state| state.name())),
+        ServiceCondition::Update(state) => {
+            one_of("update", state.iter().map(|state| state.map_or("none", |state| state.name())))
+        }
         ServiceCondition::Alive(bounds) => within("alive", *bounds),
-        ServiceCondition::Data(DataCondition::Lost) => json!({ "key": "data", "one_of": ["empty", "older"] }),
-        ServiceCondition::Data(data) => is("data", data.word()),
+        ServiceCondition::Data(data) => {
+            let words = |data: &DataCondition| {
+                if *data == DataCondition::Lost { vec!["empty", "older"] } else { vec![data.word()] }
+            };
+            one_of("data", data.iter().flat_map(words))
+        }
         _ => return None,
     })
 }
 
 fn of_node(condition: &NodeCondition) -> Value {
     match condition {
-        NodeCondition::Status(state) => is("status", state.map_or("none", |state| state.name())),
-        NodeCondition::Availability(availability) => is("availability", availability.name()),
-        NodeCondition::Manager(Some(ManagerCondition::Leader)) => is("manager", "leader"),
-        NodeCondition::Manager(Some(ManagerCondition::Reachable)) => is("manager", "reachable"),
-        NodeCondition::Manager(Some(ManagerCondition::Unreachable)) => is("manager", "unreachable"),
-        NodeCondition::Manager(None) => is("manager", "none"),
+        NodeCondition::Status(states) => {
+            one_of("status", states.iter().map(|state| state.map_or("none", |state| state.name())))
+        }
+        NodeCondition::Availability(states) => {
+            one_of("availability", states.iter().map(|state| state.name()))
+        }
+        NodeCondition::Manager(states) => one_of(
+            "manager",
+            states.iter().map(|state| match state {
+                Some(ManagerCondition::Leader) => "leader",
+                Some(ManagerCondition::Reachable) => "reachable",
+                Some(ManagerCondition::Unreachable) => "unreachable",
+                None => "none",
+            }),
+        ),
         NodeCondition::Alive(bounds) => within("alive", *bounds),
         NodeCondition::Running(bounds) => within("running", *bounds),
     }
@@ -95,8 +110,8 @@ fn of_node(condition: &NodeCondition) -> Value {
 
 fn of_task(condition: &TaskCondition, setup: &Setup) -> Value {
     match condition {
-        TaskCondition::State(state) => is("state", state.name()),
-        TaskCondition::Desired(state) => is("desired", state.name()),
+        TaskCondition::State(state) => one_of("state", state.iter().map(|state| state.name())),
+        TaskCondition::Desired(state) => one_of("desired", state.iter().map(|state| state.name())),
         TaskCondition::Node(hosts) => one_of_hosts("node", hosts, setup),
         TaskCondition::Error(part) => contains("error", part),
     }
@@ -129,6 +144,10 @@ fn within(key: &str, Bounds { min, max }: Bounds) -> Value {
 
 fn is(key: &str, word: &str) -> Value {
     json!({ "key": key, "one_of": [word.to_lowercase()] })
+}
+
+fn one_of<'a>(key: &str, words: impl Iterator<Item = &'a str>) -> Value {
+    json!({ "key": key, "one_of": words.map(str::to_lowercase).collect::<Vec<_>>() })
 }
 
 fn one_of_hosts(key: &str, hosts: &[HostId], setup: &Setup) -> Value {

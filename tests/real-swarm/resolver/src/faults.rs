@@ -22,6 +22,9 @@ struct Numbered {
 }
 
 pub(crate) fn json(setup: &Setup, of_leader: &[Outage], refusals: &mut Refusals) -> Value {
+    let aims_at_task = of_leader.iter().any(|outage| outage.task.is_some());
+    refusals.add_if(aims_at_task, "the player does not look for the host of a task");
+
     let mut faults = numbered(setup, of_leader);
     faults.sort_by_key(|fault| (fault.at, fault.ends.is_none()));
     let mut list = Vec::new();
@@ -119,6 +122,7 @@ fn fault_json(setup: &Setup, fault: &Fault) -> Result<Value, &'static str> {
             return Err("the rig cannot freeze a whole host");
         }
         Fault::Readdress { .. } => return Err("a host of the rig keeps its address"),
+        Fault::Shutdown { .. } => return Err("the player cannot cut the power once an engine has stopped"),
         Fault::SlowDisk { .. } => return Err("the rig cannot slow down a disk"),
         Fault::Slow { .. } => return Err("the rig cannot delay packets"),
         _ => return Err("the player does not know this fault"),

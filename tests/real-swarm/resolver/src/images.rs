@@ -59,6 +59,9 @@ fn profile_json(profile: &ImageProfile, refusals: &mut Refusals) -> Value {
         missing,
         private,
         programs,
+        // They only matter to health checks, and one that fails for that reason is refused.
+        lacks: _,
+        serves_with_any_command: _,
         users,
         platforms,
         pull,

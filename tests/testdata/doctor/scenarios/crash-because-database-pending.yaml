@@ -1,7 +1,7 @@
 # Cause: db needs a label that no node has; api exits because it cannot reach db.
 # Repair: Add the label: `docker node update --label-add db=true w1`.
 name: crash-because-database-pending
-cluster: { managers: [m1], workers: [w1, w2] }
+cluster: { managers: [m1], workers: [w1, w2], settings: { ties: by-id } }
 images: { postgres: { like: postgres }, api: { needs: ["db:5432"] } }
 timeline:
   - { at: 0s, docker: "network create -d overlay back" }

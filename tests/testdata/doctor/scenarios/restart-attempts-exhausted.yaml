@@ -1,7 +1,7 @@
 # Cause: api used up its restart attempts before db existed; db runs now.
 # Repair: Start it again: `docker service update -d --force api`.
 name: restart-attempts-exhausted
-cluster: { managers: [m1], workers: [w1, w2] }
+cluster: { managers: [m1], workers: [w1, w2], settings: { ties: by-id } }
 images: { api: { needs: ["db:5432"] } }
 timeline:
   - { at: 0s, docker: "network create -d overlay back" }

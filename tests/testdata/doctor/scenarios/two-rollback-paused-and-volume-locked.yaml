@@ -1,7 +1,7 @@
 # Cause: (1) api:1 and api:2 both crash, so the rollback paused. (2) Two replicas of store share one volume, and the second cannot lock it.
 # Repair: Run `docker service update -d --image api:3 api` and `docker service scale -d store=1`.
 name: two-rollback-paused-and-volume-locked
-cluster: { managers: [m1], workers: [w1, w2] }
+cluster: { managers: [m1], workers: [w1, w2], settings: { ties: by-id } }
 images: { "api:1": { exit: { code: 1, after: 2s } }, "api:2": { exit: { code: 1, after: 2s } }, store: { data: { paths: [/data], second_writer: fails } } }
 timeline:
   - { at: 0s, docker: "service create -d --name api --replicas 2 --update-failure-action rollback api:1" }

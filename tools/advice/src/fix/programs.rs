@@ -1,9 +1,10 @@
 //! What a trial has changed in programs and proxies, which a scenario describes under `images`.
 use reports::analysis::fix::{Edit, FixAction, ProxyFix, ServiceFix};
 use scenarios::edit::yaml::scalar;
+use scenarios::known_images;
 use scenarios::source_file::SourceValue;
-use sim_core::model::HostId;
 use sim_core::model::setup::{OnStop, ProxySetup};
+use sim_core::model::{HostId, ServiceSpec};
 
 use super::{Comparison, Steps, duration, key_of, keys, without_key};
 
@@ -19,8 +20,7 @@ pub(super) fn compare(comparison: &Comparison<'_>, steps: &mut Steps) {
         let image = &create.spec.task.container.image;
         let [old, new] = [comparison.old, comparison.new].map(|setup| setup.proxy_of(image));
         if let Some((old, new)) = old.zip(new).filter(|(old, new)| old != new) {
-            let entry = comparison.map.image(image);
-            compare_proxy(&create.spec.annotations.name, [old, new], entry, steps);
+            compare_proxy(comparison, &create.spec, [old, new], steps);
         }
     }
 }
@@ -75,20 +75,24 @@ fn edits(comparison: &Comparison<'_>, image: &str, changed: &ImageKeys) -> Vec<E
     }
     let Some(scenario) = comparison.map.scenario() else { return Vec::new() };
     let place = scenario.get("images").map(|images| images.place());
-    vec![keys(format!("images: {{ {}: {{ {} }} }}", scalar(image), inline(changed)), place)]
+    // A new entry replaces what is known about the image, unless it names that.
+    let like = known_images::of_reference(image).map(|known| ("like", known.name().to_owned()));
+    let all: ImageKeys = like.into_iter().chain(changed.iter().cloned()).collect();
+    vec![keys(format!("images: {{ {}: {{ {} }} }}", scalar(image), inline(&all)), place)]
 }
 
 fn inline(keys: &[(&str, String)]) -> String {
     keys.iter().map(|(key, value)| format!("{key}: {value}")).collect::<Vec<_>>().join(", ")
 }
 
-/// `entry` is that of the proxy's image.
 fn compare_proxy(
-    proxy: &str,
+    comparison: &Comparison<'_>,
+    spec: &ServiceSpec,
     [old, new]: [&ProxySetup; 2],
-    entry: Option<SourceValue<'_>>,
     steps: &mut Steps,
 ) {
+    let (proxy, image) = (spec.annotations.name.as_str(), &spec.task.container.image);
+    let entry = comparison.map.image(image);
     let kind = new.kind.name();
     let action = |fix| FixAction::Proxy { proxy: proxy.to_owned(), kind, fix };
     let mut changes: Vec<(ProxyFix, ImageKeys)> = Vec::new();
@@ -106,7 +110,9 @@ fn compare_proxy(
     let table = entry.and_then(|entry| entry.get("proxy")).filter(SourceValue::is_table);
     for (fix, changed) in changes {
         let edits = match entry {
-            None => Vec::new(),
+            None => {
+                edits(comparison, image, &vec![("proxy", format!("{{ kind: {kind}, {} }}", inline(&all)))])
+            }
             Some(entry) if table.is_some() => {
                 changed.iter().map(|(key, value)| key_of(entry, &format!("proxy.{key}"), value)).collect()
             }

@@ -45,7 +45,9 @@ impl Events {
         };
         // Either parameter asks for past events. Later ones are sent whatever `since` says.
         if request.parameter("since").or(request.parameter("until")).is_some() {
-            events.backlog = events.lines(engine, 0, since.unwrap_or_default());
+            let past =
+                engine.simulated.remembered_events().into_iter().filter(|event| Some(event.time) >= since);
+            events.backlog = events.lines(past, engine.clock);
         }
         Ok(events)
     }
@@ -58,7 +60,7 @@ impl Events {
         // It also ends instead of leaving out events that are no longer kept.
         let has_gap = self.next < kept.start;
         if !has_gap {
-            lines += &self.lines(engine, self.next, SimTime::ZERO);
+            lines += &self.lines(engine.simulated.events(self.next, SimTime::ZERO), engine.clock);
             // This is a lower number if the session has gone back in time.
             self.next = kept.end;
         }
@@ -66,12 +68,16 @@ impl Events {
         (!has_ended || !lines.is_empty()).then_some(lines)
     }
 
-    /// The wanted events from a number and a time on.
-    fn lines(&self, engine: Engine<'_>, from: u64, since: SimTime) -> String {
-        let events = engine.simulated.events(from, since);
+    /// The end of the stream, if it has one.
+    pub(crate) fn until(&self) -> Option<SimTime> {
+        self.until
+    }
+
+    /// The wanted ones of some events.
+    fn lines(&self, events: impl Iterator<Item = EngineEvent>, clock: Clock) -> String {
         let events = events.take_while(|event| self.until.is_none_or(|until| event.time <= until));
         let wanted = events.filter(|event| matches(event, &self.filters));
-        wanted.map(|event| format!("{}\n", self.json(&event, engine.clock))).collect()
+        wanted.map(|event| format!("{}\n", self.json(&event, clock))).collect()
     }
 
     fn json(&self, event: &EngineEvent, clock: Clock) -> Value {

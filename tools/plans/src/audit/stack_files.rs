@@ -11,13 +11,14 @@ use from_stack::inputs::local::LocalParts;
 use from_stack::inputs::nearby::NearbyFiles;
 use from_stack::inputs::sites::add_hints;
 use from_stack::inputs::stated::{self, ClusterFlags, StatedCluster};
-use from_stack::inputs::{Assumptions, NAME_MAX, ReadStack, StackSource, checks, read_stack, required};
+use from_stack::inputs::{Assumptions, NAME_MAX, ReadStack, StackSource, read_stack, required};
 use from_stack::words::key;
 use scenarios::known_images;
 use scenarios::profile::Statements;
 use scenarios::sites::SiteHints;
 use sim_core::kernel::{SimTime, SortedSet};
 use sim_core::model::command::StackDeploy;
+use sim_core::model::setup::Ties;
 use sim_core::model::{FileSpec, ServiceSpec, Setup};
 
 use super::placement::Placer;
@@ -142,7 +143,8 @@ fn assumed_cluster(
 ) -> Result<(Arc<Setup>, Assumptions, LocalParts), PlanError> {
     let mut setup = stated.setup()?;
     setup.statements.add(statements);
-    checks::evaluate_in(&mut setup);
+    // This is the first of the placements that are tried.
+    setup.settings.ties = Ties::ById;
     let Some(all) = merged(read) else {
         return Err(PlanError::refused(
             "there are no services to audit",

@@ -4,14 +4,14 @@ use std::sync::Arc;
 
 use docker_api as api;
 use docker_commands::unknown::Unknown;
+use dumps::Dump;
 use dumps::engine::LocalEngine;
-use dumps::{Dump, Values};
 use from_stack::error::PlanError;
 use from_stack::inputs::assumed::{eligible, is_open};
 use from_stack::inputs::local::LocalParts;
 use from_stack::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
 use from_stack::inputs::stated::StatedCluster;
-use from_stack::inputs::{Assumptions, StackSource, checks, required};
+use from_stack::inputs::{Assumptions, StackSource, required};
 use from_stack::specs::{
     existing, has_cluster_volume, has_effective_check, replicas, starts_first, time_of_exit,
 };
@@ -25,7 +25,7 @@ use serde_json::{Map, Value, json};
 use sim_core::kernel::{SimDuration, SortIndirect, SortedMap, SortedSet};
 use sim_core::model::command::STACK_LABEL;
 use sim_core::model::setup::by_image::{find_by_image, has_image_key};
-use sim_core::model::setup::image_name;
+use sim_core::model::setup::{Ties, image_name};
 use sim_core::model::{ServiceSpec, Setup, TaskState};
 
 use super::accepted::AcceptedRisks;
@@ -162,14 +162,16 @@ impl Start {
         input: &mut Input,
         images_file: Option<&ImagesFile>,
     ) -> Result<(Self, Setup), PlanError> {
-        let mut with_values = parse(&input.dump.to_scenario(Values::Keep).text)?;
+        let mut with_values = parse(&input.dump.to_bare_scenario())?;
+        known_images::remove(&mut with_values);
+        with_values.settings.ties = Ties::ById;
         with_values.shared_folders = input.stated.shared_folders();
         let specs: Vec<ServiceSpec> = existing(&with_values).map(|create| create.spec.clone()).collect();
         input.assumptions.assume_shared_folders(&mut with_values, &specs);
-        checks::evaluate_in(&mut with_values);
         let shared_folders = &with_values.shared_folders;
         let mut file = scenario_of(&concealed_dump(input, &with_values));
-        checks::evaluate_in_scenario(&mut file["cluster"]);
+        // The first trial of each event has one outcome whatever its seed. Further trials draw their ties.
+        file["cluster"]["settings"]["ties"] = "by-id".into();
         if !shared_folders.is_empty() {
             file["cluster"]["shared_folders"] = json!(shared_folders);
         }

@@ -1,8 +1,8 @@
 //! The simulated copy of a dumped cluster.
 use std::sync::Arc;
 
+use dumps::Dump;
 use dumps::objects::node_names;
-use dumps::{Dump, Values};
 use from_stack::specs::{existing, existing_and_older};
 use scenarios::profile::Profiles;
 use scenarios::{Cluster, Scenario, ScenarioOptions, known_images};
@@ -26,7 +26,8 @@ pub(super) struct ClusterCopy {
 impl ClusterCopy {
     /// Imports a dump and starts its cluster. None if its scenario is refused, for example because it is beyond a limit.
     pub(super) fn of(dump: &Dump) -> Option<Self> {
-        let mut setup = parse(&dump.to_scenario(Values::Keep).text)?;
+        let mut setup = parse(&dump.to_bare_scenario())?;
+        known_images::remove(&mut setup);
         let specs: Vec<_> = existing_and_older(&setup).map(|create| create.spec.clone()).collect();
         // Programs run or fail as the dump shows. Of known images, only their data and their proxies count.
         let images = setup.images.clone();
@@ -63,9 +64,7 @@ pub(super) fn start(setup: Setup) -> Cluster {
 
 /// Starts a cluster. Seed 0 breaks the scheduler's ties by ID, and any other seed at random.
 pub(super) fn start_with_seed(mut setup: Setup, seed: u64) -> Cluster {
-    if seed > 0 {
-        setup.settings.ties = Ties::Seeded;
-    }
+    setup.settings.ties = if seed == 0 { Ties::ById } else { Ties::Seeded };
     if setup.without_gossip {
         setup.proxies.clear();
     }

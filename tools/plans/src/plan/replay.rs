@@ -8,7 +8,7 @@ use dumps::Dump;
 use dumps::objects::node_names;
 use from_stack::inputs::assumed::dump::{add_proxies, complete, proxy_images};
 use from_stack::inputs::shareable::{Concealer, scenario_of, with_single_dollars};
-use from_stack::inputs::{Prepared, checks, required, stack_name};
+use from_stack::inputs::{Prepared, required, stack_name};
 use from_stack::specs::{existing, existing_and_older, restart_delay};
 use from_stack::trial::exits::{WAIT_MAX, lifetime};
 use from_stack::trial::{End, Outcome, Runs, ServiceOutcome, Trial, full_name, in_parallel};
@@ -18,6 +18,7 @@ use scenarios::cluster::secs;
 use scenarios::edit::yaml;
 use scenarios::known_images::ImagesFile;
 use scenarios::runner::{self, NoRunObserver, RunOptions};
+use scenarios::unexpected::with_harm_named;
 use scenarios::{Scenario, ScenarioOptions};
 use serde_json::{Map, Value, json};
 use sim_core::kernel::{SimTime, SortedSet};
@@ -57,6 +58,7 @@ pub(super) fn add_to(findings: &mut [Finding], runs: &Runs<'_>, images: Option<&
         let text = |seed| format!("{}name: {name}\nabout: {about}\nseed: {seed}\n{body}", heading(prepared));
         let others = (1..=SEEDS_MAX).filter(|seed| *seed != witness.seed);
         let text = std::iter::once(witness.seed).chain(others).map(text).find(|text| passes(text));
+        let text = text.as_deref().map(with_harm_named);
         finding.scenario = text.map(|text| ScenarioFile { name: format!("{number:02}-{name}.yaml"), text });
     });
 }
@@ -106,10 +108,9 @@ impl<'a> Replay<'a> {
         let mut file = scenario_of(&self.dump);
         let mut cluster = file["cluster"].take();
         let shared_folders = &self.prepared.setup.shared_folders;
-        if self.setup.settings.ties == Ties::Seeded {
-            cluster["settings"]["ties"] = "seeded".into();
+        if self.setup.settings.ties == Ties::ById {
+            cluster["settings"]["ties"] = "by-id".into();
         }
-        checks::evaluate_in_scenario(&mut cluster);
         if !shared_folders.is_empty() {
             cluster["shared_folders"] = json!(shared_folders);
         }
@@ -174,6 +175,11 @@ impl<'a> Replay<'a> {
         let given = with_single_dollars(self.images.map(ImagesFile::entries).unwrap_or_default().into());
         let mut images = given.as_object().cloned().unwrap_or_default();
         images.extend(proxy_images(self.setup));
+        // The user's file may describe other stacks too, and an unused entry fails a test.
+        images.retain(|key, _| {
+            let key = image_key(key);
+            specs.iter().any(|spec| has_image_key(&spec.task.container.image, &mut |used| used == key))
+        });
         for container in specs.iter().map(|spec| &spec.task.container) {
             let image = &container.image;
             let name = image_name(&container.image);

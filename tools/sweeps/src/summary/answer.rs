@@ -10,7 +10,7 @@ use crate::format::{Unit, percent, printable};
 use crate::headline::OUTDATED;
 use crate::metrics::Metric;
 use crate::ranking::Verdict;
-use crate::statistics::MIN_SAMPLES;
+use crate::statistics::{MIN_SAMPLES, float};
 
 /// Pass rates that differ by more than this are not similar, even without significance.
 const PASS_RATE_TOLERANCE: f64 = 0.05;
@@ -225,6 +225,15 @@ impl Summary {
         let expects = self.cells.iter().any(|cell| !cell.expectations.is_empty());
         let all = self.cells.len();
         match self.cells.iter().filter(|cell| cell.passed.part >= 1.0).count() {
+            _ if self.fails_at_gates => {
+                let passed: f64 = self.cells.iter().map(|cell| cell.passed.part * float(cell.runs)).sum();
+                let reason = if self.unexpected_harm.is_some() {
+                    "harm lasts that no expectation names"
+                } else {
+                    "something was not tested"
+                };
+                format!("{} of {} pass: {reason}.", passed.round(), counted(runs as u64, "run"))
+            }
             _ if !expects => format!("{}.", counted(runs as u64, "run")),
             1 if runs == 1 => "The run meets all expectations.".to_owned(),
             good if good == all => format!("All {runs} runs meet all expectations."),

@@ -44,7 +44,10 @@ impl Summary {
             |topic, lines: Vec<String>| Section::new(topic, lines.into_iter().map(Block::line).collect());
         let mut sections = vec![
             Section::new(Topic::Verdict, self.answer_with_ties()),
-            lines(Topic::Caveats, self.never_served_lines()),
+            lines(
+                Topic::Caveats,
+                self.unexpected_harm.iter().cloned().chain(self.never_served_lines()).collect(),
+            ),
         ];
         sections.extend(untested_topic(&self.untested, UNTESTED_MAX, LOCALE));
         let mut results = vec![Block::Gap];
@@ -84,7 +87,7 @@ impl Summary {
     fn assumption_lines(&self) -> Vec<String> {
         let mut lines = Vec::new();
         if self.has_fixed_placement {
-            lines.push("All runs place tasks alike. Real swarms choose among equal nodes at random: add `--ties seeded`.".to_owned());
+            lines.push("All runs place tasks alike. Real swarms choose among equal nodes at random: remove `ties: by-id`, or add `--ties seeded`.".to_owned());
         }
         if let Some(random) = self.random_ties.as_ref().filter(|random| random.is_sample) {
             let seeds = random.summary.cells.first().map_or(0, |cell| cell.runs);
@@ -108,10 +111,11 @@ impl Summary {
         let workloads = self.workload_columns();
         let columns = self.impact_columns();
         const MEDIANS: &str = "with their median and the middle 90 % of the runs";
+        let rate = self.rate_title();
         let legend = match (self.has_pass_rate(), columns.is_empty() && workloads.is_empty()) {
-            (true, true) => "`passed` is shown with its 95 % confidence interval.".to_owned(),
+            (true, true) => format!("`{rate}` is shown with its 95 % confidence interval."),
             (true, false) => {
-                format!("`passed` is shown with its 95 % confidence interval, the other columns {MEDIANS}.")
+                format!("`{rate}` is shown with its 95 % confidence interval, the other columns {MEDIANS}.")
             }
             (false, true) => "The scenario has no expectations, and no metric of harm varies.".to_owned(),
             (false, false) => format!("The scenario has no expectations. Metrics are shown {MEDIANS}."),
@@ -127,15 +131,22 @@ impl Summary {
         parts
     }
 
+    /// The heading of the share of runs that have not failed.
+    fn rate_title(&self) -> &'static str {
+        if self.is_exploration { "held" } else { "passed" }
+    }
+
     /// A row for each cell, with the metrics of these keys.
     fn table(&self, columns: &[String], has_pass_rate: bool) -> Table {
         let parameters =
             self.cells.iter().take(1).flat_map(|cell| &cell.values).map(|(name, _)| printable(name));
         let random =
             self.random_ties.as_ref().filter(|random| has_pass_rate && random.effect.changes_pass_rate);
-        let rates = [has_pass_rate.then_some("passed"), random.map(|_| "passed with random ties")];
+        let rate = self.rate_title();
+        let rates =
+            [has_pass_rate.then(|| rate.to_owned()), random.map(|_| format!("{rate} with random ties"))];
         let titles = columns.iter().map(|key| printable(&Metric::from_key(key).title()));
-        let header = parameters.chain(rates.into_iter().flatten().map(str::to_owned)).chain(titles);
+        let header = parameters.chain(rates.into_iter().flatten()).chain(titles);
         let mut table = Table::with_header(header).gap(COLUMN_GAP);
         for (index, cell) in self.cells.iter().enumerate() {
             let mut row: Vec<_> =

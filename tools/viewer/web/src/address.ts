@@ -16,6 +16,8 @@ import { language, spoken, t } from './words';
 export const ADDRESS_MAX = 32_000;
 /** The most bytes to which a part of a link may unpack. */
 const UNPACKED_MAX = 1 << 20;
+/** Links with a text or typed lines have this as `v`. Those without it are from 0.6 or before. */
+const LINK_VERSION = '2';
 /** What a link without a scenario stands for, if the page has none either. */
 const SHORT_LINKS = 'worker-failure';
 /** The address follows a jump of the clock at once, and a clock that moves on once it has stood still for so long. */
@@ -64,6 +66,8 @@ async function unpack(packed: string): Promise<[string, string][]> {
   return value;
 }
 
+const hasOwnTexts = (keys: URLSearchParams): boolean => keys.has('text') || keys.has('typed');
+
 /** The part of an address that names the language, unless the page begins with that one. */
 const languagePart = (): string => (language.value === firstLanguage ? '' : `&lang=${language.value}`);
 const essayAddress = (place: string): string => `${place || '&essay'}${languagePart()}`;
@@ -86,7 +90,7 @@ export async function address(isShared = false, privateId?: string): Promise<str
   const start = moment();
   const name = current && 'name' in current.base ? current.base.name : null;
   if (name !== null) keys.set('scenario', name === EARLIER_PLAYGROUND ? PLAYGROUND : name);
-  if (name === PLAYGROUND && current?.typed.length) keys.set('files', 'per-host');
+  if (name === PLAYGROUND && current?.base.earlier) keys.set('files', 'per-host');
   if (current?.seed !== undefined) keys.set('seed', String(current.seed));
   if (language.value !== firstLanguage) keys.set('lang', language.value);
   if (view.value !== firstView.value) keys.set('view', view.value);
@@ -96,6 +100,7 @@ export async function address(isShared = false, privateId?: string): Promise<str
   } else if (current) {
     if ('text' in current.base && (isShared || current.base !== first)) keys.set('text', await pack([[current.base.label, current.base.text]]));
     if (current.typed.length) keys.set('typed', await pack(current.typed.map(({ at, script }) => [at, script])));
+    if (hasOwnTexts(keys) && !current.base.earlier) keys.set('v', LINK_VERSION);
   }
   const all = keys.size ? `${start}&${keys.toString()}` : start;
   return all.length > ADDRESS_MAX ? null : all;
@@ -103,7 +108,7 @@ export async function address(isShared = false, privateId?: string): Promise<str
 
 /** The link to the Loop view of a scenario at a moment. */
 export async function linkToScenario(text: string, label: string, time: number): Promise<string> {
-  return `#${Math.ceil(time) / 1e6}&view=loop&text=${await pack([[label, text]])}`;
+  return `#${Math.ceil(time) / 1e6}&view=loop&v=${LINK_VERSION}&text=${await pack([[label, text]])}`;
 }
 
 /** The link to a section or a figure of the essay. */
@@ -151,8 +156,10 @@ async function sessionIn(keys: URLSearchParams, otherwise: Base): Promise<Sessio
   const typed = (lines ? await unpack(lines) : []).map(([at, script]): Typed => ({ at, script }));
   if (typed.some(({ at }) => !/^\d+(\.\d+)?s$/.test(at)) || (seed && !/^\d{1,15}$/.test(seed))) throw new TypeError('not a number');
   const base = file ? { label: file[0], text: file[1] } : name ? { name } : otherwise;
-  const isEarlier = 'name' in base && base.name === PLAYGROUND && typed.length > 0 && !keys.has('files');
-  return { base: isEarlier ? { name: EARLIER_PLAYGROUND } : base, seed: seed ? Number(seed) : undefined, typed };
+  const isEarlier = hasOwnTexts(keys) && !keys.has('v');
+  const sharesFiles = isEarlier && 'name' in base && base.name === PLAYGROUND && !keys.has('files');
+  const migrated: Base = { ...(sharesFiles ? { name: EARLIER_PLAYGROUND } : base), earlier: true };
+  return { base: isEarlier ? migrated : base, seed: seed ? Number(seed) : undefined, typed };
 }
 
 /** Goes to a moment, and selects what has a name. With `until`, the axis shows the time from that moment to this one. */
@@ -204,9 +211,9 @@ async function restore(keys: URLSearchParams, start: Base, isStale: boolean): Pr
   const said = ({ base, seed, typed }: Session): string => JSON.stringify([base, seed, typed]);
   if (session.value && said(wanted) === said(session.value)) {
     if (isStale) await refresh();
-  } else if (!(await load(wanted.base, { ...wanted, isTrusted: kept ? kept.isTrusted : !keys.has('text') && !keys.has('typed') }))) {
+  } else if (!(await load(wanted.base, { ...wanted, isTrusted: kept ? kept.isTrusted : !hasOwnTexts(keys) }))) {
     trouble = problem.value;
-    if (keys.has('text') || keys.has('typed')) refused.value = wanted;
+    if (hasOwnTexts(keys)) refused.value = wanted;
     if (!run.value) await load(start);
     else if (isStale) await refresh();
   }

@@ -10,8 +10,8 @@ import { language, t } from './words';
 
 type Ask = (question: object) => Promise<unknown>;
 
-/** A scenario before anything is typed: one of the library, or a text. */
-export type Base = { name: string } | { text: string; label: string };
+/** A scenario before anything is typed: one of the library, or a text. In an `earlier` one, from a link of 0.6 or before, ties are broken by id. */
+export type Base = ({ name: string } | { text: string; label: string }) & { earlier?: true };
 
 /** Lines of the shell that were entered together, and when: `12.5s`. It is an entry of a timeline. */
 export interface Typed {

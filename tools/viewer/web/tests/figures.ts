@@ -134,7 +134,7 @@ export class Figure {
     const { until, timeline, ...scenario } = parse(this.scenario(name)) as { until: string; timeline: object[] };
     const file = join(mkdtempSync(join(tmpdir(), 'swarm-sim-')), 'figure.yaml');
     writeFileSync(file, JSON.stringify({ ...scenario, timeline: [...timeline, ...entries], until: `${parseFloat(until) + 600}s`, expect: expectations }));
-    const { status, stdout, stderr } = spawnSync(program, ['test', file], { encoding: 'utf8' });
+    const { status, stdout, stderr } = spawnSync(program, ['test', file, '--no-strict', '--fail-on', 'expectations'], { encoding: 'utf8' });
     expect(status, stdout + stderr + this.scenario(name)).toBe(0);
   }
 }

@@ -62,7 +62,7 @@ test('its labels are in Korean too', async () => {
 
 test('ten thousand pods are an area, and add little to the report', async () => {
   const timeline = '[ { at: 0s, docker: "service create --detach --name web --replicas 10000 web:1" }, { at: 30s, fault: { crash: worker-1 } } ]';
-  const text = `name: many\ncluster: { managers: 1, workers: 100 }\ntimeline: ${timeline}\nuntil: 60s\n`;
+  const text = `name: many\ncluster: { managers: 1, workers: 100, settings: { ties: by-id } }\ntimeline: ${timeline}\nuntil: 60s\n`;
   const address = player(text, ...ALSO);
   expect(statSync(new URL(address)).size).toBeLessThan(1_500_000);
   const { page, errors } = await openPage(browser, address);

@@ -39,7 +39,7 @@ test('a slot that was scaled away is not wanted, although an old task stays in i
 });
 
 test('after a crash the record lags behind, and each loop shows its timer', async () => {
-  const address = report('worker-crash');
+  const address = report('worker-crash', '--ties', 'by-id');
   const { page, errors } = await openPage(browser, `${address}#63&view=loop`);
   await reads(page, '[data-row=recorded] .is-stale').toEqual(['web.3 worker2', 'web.6 worker2']);
   await reads(page, '[data-row=real] .is-lost').toEqual(['web.3 no power', 'web.6 no power']);
@@ -98,7 +98,7 @@ test('a pending task shows the filter that rejects each node', async () => {
 test('the page of `open` chooses among services, and counts the tasks of a large one', async () => {
   const file = join(mkdtempSync(join(tmpdir(), 'swarm-sim-')), 'two.yaml');
   writeFileSync(file, `${SMALL}  - { at: 20s, docker: 'service create --name large --replicas 30 nginx' }\n`);
-  const { address, stop } = await serve(file);
+  const { address, stop } = await serve(file, '--ties', 'by-id');
   try {
     const { page, errors } = await openPage(browser, `${address}#0&view=loop`);
     await reads(page, '.loop-empty h2').toEqual(['No service exists']);
@@ -122,7 +122,7 @@ test('a tie is put down to age only if age decided', async () => {
     '{ at: 20s, on: manager1, docker: "service create --name web --replicas 5 nginx" }',
     '{ at: 60s, on: manager1, docker: "node update --availability drain manager1" }',
   ];
-  const address = report(`name: ties\ncluster: { start: empty, managers: [manager1], workers: [worker1, worker2] }\ntimeline: [ ${timeline.join(', ')} ]\nuntil: 90s\n`);
+  const address = report(`name: ties\ncluster: { start: empty, managers: [manager1], workers: [worker1, worker2], settings: { ties: by-id } }\ntimeline: [ ${timeline.join(', ')} ]\nuntil: 90s\n`);
   const { page, errors } = await openPage(browser, `${address}#50/web.1&view=placement`);
   await reads(page, '.place-head p').toEqual(['manager1 ties with worker1. Here the older node wins; a real swarm may take either.']);
   await page.goto(`${address}#50/web.2&view=placement`);

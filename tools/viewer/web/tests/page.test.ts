@@ -13,8 +13,8 @@ afterAll(() => browser.close());
 test('the player opens where it becomes interesting, and slides through time', async () => {
   const { page, errors } = await openPage(browser, player('worker-failure'));
   const sentence = page.locator('.now span');
-  expect(await sentence.textContent()).toBe('5 of 6 tasks of web are running. No manager has noticed yet.');
-  expect(await page.locator('.tile.lost').textContent()).toBe('web.5');
+  expect(await sentence.textContent()).toBe('5 of 6 tasks of web are running. No manager has noticed yet. 1 of 10 requests failed in this second.');
+  expect(await page.locator('.tile.lost').textContent()).toBe('web.3');
   await page.getByRole('slider', { name: 'Time' }).click({ position: { x: 100, y: 20 } });
   expect(await sentence.textContent()).toBe('All 6 tasks of web are running.');
   await page.keyboard.press('Home');
@@ -31,7 +31,7 @@ test('buttons step to events and failures, and play', async () => {
   await page.getByRole('button', { name: 'Next failure' }).click();
   expect(await time.textContent()).toBe('30.0 s');
   await page.getByRole('button', { name: 'Next event' }).click();
-  expect(await time.textContent()).toBe('40.530 s');
+  expect(await time.textContent()).toBe('32.9 s');
   await page.getByRole('button', { name: 'Previous event' }).click();
   expect(await time.textContent()).toBe('30.0 s');
   await page.getByRole('button', { name: 'Play' }).click();
@@ -41,15 +41,16 @@ test('buttons step to events and failures, and play', async () => {
 
 test('a click on a task explains it down from the fault', async () => {
   const { page, errors } = await openPage(browser, `${report('worker-failure')}#46`);
-  await page.getByRole('button', { name: 'web.5 is running', exact: true }).click();
+  await page.getByRole('button', { name: 'web.3 is running', exact: true }).click();
   const why = await page.getByRole('region', { name: 'Why' }).textContent();
-  expect(why).toMatch(/crash of worker-2.*10\.5 s.*heartbeats are missing.*worker-2 is Down.*5\.0 s.*restart delay.*web\.5 is running/);
+  expect(why).toMatch(/crash of worker-2.*10\.5 s.*heartbeats are missing.*worker-2 is Down.*5\.0 s.*restart delay.*web\.3 is running/);
   await page.keyboard.press('Escape');
   await page.getByRole('searchbox', { name: 'Filter' }).fill('worker-2 is');
   expect(await page.locator('.event').allTextContents()).toEqual([
+    expect.stringMatching(/^30\.55 requests from "users" to web fail/),
     '40.5worker-2 is Down: heartbeat failure',
     '120.0worker-2 is Ready',
-    '120.1the old web.5 on worker-2 is reported as failed (exit 255)',
+    '120.1the old web.3 on worker-2 is reported as failed (exit 255)',
   ]);
   expect(errors).toEqual([]);
 });
@@ -66,7 +67,7 @@ test('the axis begins at the story, whose list begins with a whole row', async (
 });
 
 test('calls are no requests of users, and no port is open to a host without power', async () => {
-  const { page } = await openPage(browser, `${report('shop')}#240.002&view=network`);
+  const { page } = await openPage(browser, `${report('shop', '--ties', 'by-id')}#240.002&view=network`);
   await page.locator('.net-ports').waitFor();
   expect(await page.locator('.now span').textContent()).toMatch(/1 other service has lost a task\. 10 of 10 requests failed/);
   expect(await page.locator('.summary').textContent()).toMatch(/Every request to shop_proxy failed for 65\.7 s, after w1 crashed.* no node could take shop_db/);

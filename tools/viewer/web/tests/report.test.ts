@@ -137,7 +137,7 @@ test('on paper, a report is dark on white, without links, and its charts fit', a
 });
 
 test('a recovery without an incident names its cause', async () => {
-  const { page } = await openPage(browser, report('worker-failure'), WITHOUT_SCRIPT);
+  const { page } = await openPage(browser, report('name: a\ncluster: { managers: 3, workers: 3 }\ntimeline: [{ at: 0s, docker: service create --name web --replicas 6 nginx }, { at: 30s, fault: { crash: worker-2 } }]'), WITHOUT_SCRIPT);
   expect(await page.locator('.r-entry').innerText()).toContain('Replicas were missing after worker-2 crashed.');
 });
 

@@ -124,13 +124,13 @@ test('hosts have their own files, also after a reload, but not in the link of an
   await page.locator('.host').nth(2).waitFor();
   await enter(page, "ssh worker1 'echo one > /tmp/who'");
   expect(await enter(page, 'cat /tmp/who')).toContain('No such file');
-  await page.waitForURL(/files=per-host/);
+  await page.waitForURL(/&v=2/);
   const lastOutput = async (link: string) => {
     const opened = await openPage(browser, link);
     return opened.page.locator('[role=log] pre', { hasText: 'cat /tmp/who' }).textContent();
   };
   await expect.poll(() => lastOutput(page.url())).toContain('No such file');
-  expect(await lastOutput(page.url().replace('&files=per-host', ''))).toMatch(/one\s*$/);
+  expect(await lastOutput(page.url().replace('&v=2', ''))).toMatch(/one\s*$/);
 });
 
 test('`doctor --open` begins with the diagnosis and its repair', async () => {
@@ -274,9 +274,9 @@ test('a fault can be switched off, and the tracks show both runs', async () => {
   const { page, errors } = await openScenario('20&scenario=worker-failure');
   const tracks = () => page.locator('.service .title').allInnerTexts();
   await page.locator('.event', { hasText: 'worker-2' }).filter({ hasText: /^30\.0/ }).first().click();
-  const crash = page.getByRole('button', { name: 'Without line 7: fault: { crash: worker-2 }' });
+  const crash = page.getByRole('button', { name: 'Without line 8: fault: { crash: worker-2 }' });
   await crash.click();
-  await expect.poll(tracks).toEqual([expect.stringMatching(/full run\s+5 of 6/), expect.stringMatching(/without line 7\s+6 of 6/)]);
+  await expect.poll(tracks).toEqual([expect.stringMatching(/full run\s+5 of 6/), expect.stringMatching(/without line 8\s+6 of 6/)]);
   expect(await crash.getAttribute('aria-pressed')).toBe('true');
   await crash.click();
   await expect.poll(() => page.locator('.two').count()).toBe(0);

@@ -54,7 +54,7 @@ test('a command that has failed takes effect later, or never', async () => {
 });
 
 test('each node has its own backends, and a report changes nothing', async () => {
-  const { page, errors } = await openPage(browser, `${report('gossip-and-vxlan-blocked')}#250&view=network`);
+  const { page, errors } = await openPage(browser, `${report('gossip-and-vxlan-blocked', '--ties', 'by-id')}#250&view=network`);
   await page.locator('.net-node', { hasText: 'master' }).click();
   await reads(page, '.net-line').toEqual([
     'web.1 master 10.0.0.12 10/s',

@@ -4,7 +4,7 @@ use std::net::Ipv4Addr;
 use std::sync::Arc;
 
 use clap::{Args, Subcommand};
-use sim_core::client::programs::usual_ports;
+use sim_core::model::program::usual::usual_ports;
 use sim_core::model::spec::{ContainerOptions, DnsConfig, Mount, MountKind, MountOptions};
 use sim_core::model::standalone::{
     ContainerRestart, HostPort, Inspected, LocalCommand, NetworkRequest, StandaloneSpec,

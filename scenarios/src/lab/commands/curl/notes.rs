@@ -56,7 +56,7 @@ impl Job<'_> {
     }
 
     fn note_port_of(&mut self, image: &str, port: u16) {
-        let usual = sim_core::client::programs::usual_ports(image);
+        let usual = sim_core::model::program::usual::usual_ports(image);
         let is_given = self.view().setup().images.profile(image, HostId(0)).server.ports.is_some();
         if let Some(first) = usual.first().filter(|_| !is_given && !usual.contains(&port)) {
             let name = image_name(image);

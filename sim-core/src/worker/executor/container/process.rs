@@ -248,7 +248,7 @@ impl Process {
 
     /// Asks the program to end, without killing it later.
     pub(super) fn signal(&mut self, owner: Owner<'_>, effects: &mut Effects) {
-        if owner.profile().ignores_stop {
+        if owner.ignores_stop() {
             owner.send_stop_signal(effects);
         } else {
             self.stop_within(owner.profile().stop, owner, effects);
@@ -405,11 +405,16 @@ impl Owner<'_> {
     /// How long the process lives after a stop signal, and how it ends.
     fn end_of_stop(&self, grace: SimDuration) -> (SimDuration, ProcessEnd) {
         let profile = self.profile();
-        if profile.ignores_stop || profile.stop > grace {
+        if self.ignores_stop() || profile.stop > grace {
             (grace, ProcessEnd::OVERDUE)
         } else {
-            (profile.stop, ProcessEnd { code: i32::from(profile.stop_code), overdue: false })
+            let code = self.site.setup.stop_code(&self.task.spec.container, self.site.host);
+            (profile.stop, ProcessEnd { code: i32::from(code), overdue: false })
         }
+    }
+
+    pub(in crate::worker::executor) fn ignores_stop(&self) -> bool {
+        self.site.setup.ignores_stop(&self.task.spec.container, self.site.host)
     }
 }
 

@@ -62,7 +62,8 @@ impl CheckSeries {
             return CheckResult::Passes;
         }
         let is_ready = worked.is_some_and(|worked| self.has_passed || worked >= behaviour.healthy_after);
-        let is_worn = behaviour.unhealthy_after.is_some_and(|failing| age >= failing);
+        let is_worn =
+            behaviour.unhealthy_after.or(self.check.unanswered_from).is_some_and(|failing| age >= failing);
         match is_ready && !is_worn && !self.check.end.is_failure() {
             true => CheckResult::Passes,
             false if self.check.hangs(behaviour) => CheckResult::TimesOut,

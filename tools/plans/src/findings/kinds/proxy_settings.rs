@@ -109,6 +109,18 @@ impl ProxyCheck<'_> {
                 Statement { claim: exits, text: sentence() },
                 "Change the flags together with the version of the image.".to_owned(),
             ),
+            ProxyProblem::UnknownFlag => (
+                Level::Problem,
+                "command",
+                Statement { claim: exits, text: sentence() },
+                self.misspelt_flag().map_or("Correct or remove the flag.".to_owned(), |flaw| flaw.remedy),
+            ),
+            ProxyProblem::PortTaken => (
+                Level::Problem,
+                "command",
+                Statement { claim: exits, text: sentence() },
+                "Give that entry point another port, or add --entrypoints.traefik.address=:8081.".to_owned(),
+            ),
             ProxyProblem::NotSimulated if proxy.settings.major > Some(1) => (
                 Level::Problem,
                 "command",

@@ -249,8 +249,7 @@ fn of_ports(service: &ServiceCreate, before: &Layout<'_>, layout: &Layout<'_>) -
     listening::published(service).filter(|port| port.protocol == TransportProtocol::Tcp).find_map(|port| {
         let published = port.published_port;
         let target = port.target_port;
-        let is_swapped = listening::mapped_target(service, published).is_some()
-            && listening::of_image(service, layout).is_some_and(|ports| ports == [published, target]);
+        let other_ports = listening::of_image(service, layout).filter(|ports| !ports.contains(&target));
         let old_mapping = old.and_then(|old| {
             listening::published(old)
                 .find(|mapping| (mapping.published_port, mapping.protocol) == (published, port.protocol))
@@ -259,14 +258,18 @@ fn of_ports(service: &ServiceCreate, before: &Layout<'_>, layout: &Layout<'_>) -
             .map(|mapping| mapping.target_port)
             .filter(|old_port| *old_port != target && published > 0)
         {
-            _ if is_swapped => (format!("its image listens on {published}"), format!("{target}:{published}")),
+            _ if other_ports.as_ref().is_some_and(|ports| *ports == [published]) => {
+                (format!("its image listens on {published}"), format!("{target}:{published}"))
+            }
             Some(old_port) if !layout.unknown.is_port(old_port) && !listening::mentions(service, target) => (
                 format!("it was {old_port}, and neither its image nor its settings change"),
                 format!("{published}:{old_port}"),
             ),
             Some(_) | None => {
-                let Mismatch { reason, intended, .. } =
-                    moved_away(service, before.service(full_name(service)), target, layout)?;
+                let Mismatch { reason, intended, .. } = match other_ports {
+                    Some(_) => not_listening(service, target, layout)?,
+                    None => moved_away(service, before.service(full_name(service)), target, layout)?,
+                };
                 (reason, format!("{published}:{intended}"))
             }
         };

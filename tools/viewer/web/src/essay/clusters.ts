@@ -7,7 +7,7 @@ import { BEGIN, changesIn, SECOND, written } from './experiment';
 
 export const COPIES = [1, 2, 3];
 /** Images need no download, so that only the loops take time. */
-export const SETTINGS = { pull: '0s' };
+export const SETTINGS = { pull: '0s', ties: 'by-id' };
 
 /** Managers that run no containers themselves. */
 export const managers = (...names: string[]): object[] => names.map((name) => ({ name, availability: 'drain' }));

@@ -41,7 +41,7 @@ export interface SwarmDesign extends Design<SwarmAction> {
 }
 
 function scenario(swarm: Swarm, actions: Timed<SwarmAction>[]): object {
-  const settings = { pull: '0s', latency: written(swarm.latency), ...swarm.settings?.() };
+  const settings = { pull: '0s', ties: 'by-id', latency: written(swarm.latency), ...swarm.settings?.() };
   return {
     name: swarm.name,
     cluster: { managers: swarm.managers.map((name) => ({ name, availability: 'drain' })), workers: swarm.workers, settings },

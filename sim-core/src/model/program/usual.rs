@@ -1,7 +1,7 @@
 //! What is known of the small programs and the images that tutorials run.
 use shell::{Call, file_name, is_shell, outline, script_at};
 
-use super::{exposed_ports, full_command};
+use super::image_defaults::{exposed_ports, full_command};
 use crate::model::program::check::CheckVerdict;
 use crate::model::program::end::BRIEF;
 use crate::model::setup::{ServerBehaviour, image_name};
@@ -155,7 +155,7 @@ pub fn check_verdict(standalone: &StandaloneSpec, host: HostId, setup: &Setup) -
 
 /// True for a program that has no handler for the stop signal, which the first process of a container then never gets.
 #[must_use]
-pub fn lacks_stop_handler(spec: &ContainerSpec) -> bool {
+pub(crate) fn lacks_stop_handler(spec: &ContainerSpec) -> bool {
     match &words_of(spec)[..] {
         [only] if is_shell(only) => true,
         [shell, _, script] if is_shell(shell) => {

@@ -1,4 +1,4 @@
-//! The commands and exposed ports of well-known images, which `docker ps` shows. They have no effect on a run.
+//! The commands and exposed ports of well-known images, as `docker ps` shows them.
 use crate::model::ContainerSpec;
 use crate::model::image::ImageReference;
 
@@ -55,12 +55,12 @@ pub fn full_command(image: &str, entrypoint: &[String], arguments: &[String]) ->
     image_words.chain(arguments.iter().cloned()).collect()
 }
 
-pub(super) fn command_of(spec: &ContainerSpec) -> Vec<String> {
+pub(crate) fn command_of(spec: &ContainerSpec) -> Vec<String> {
     full_command(&spec.image, &spec.command, &spec.args)
 }
 
 /// The `Cmd` of a container: its own arguments, or else those of its image.
-pub(super) fn arguments_of(spec: &ContainerSpec) -> Vec<String> {
+pub(crate) fn arguments_of(spec: &ContainerSpec) -> Vec<String> {
     let usual = defaults(&spec.image).filter(|_| spec.command.is_empty() && spec.args.is_empty());
     usual.map_or_else(
         || spec.args.clone(),
