@@ -118,7 +118,8 @@ def files(load: Callable[[int, int], Json], scale: int) -> Json:
     ]
     scenario = {
         "name": "company",
-        "cluster": {"managers": 3, "workers": 12 * scale},
+        # With random ties, the crash costs requests at some sizes only, and those runs then also try causes and fixes.
+        "cluster": {"managers": 3, "workers": 12 * scale, "settings": {"ties": "by-id"}},
         "images": {"traefik": {"proxy": "traefik"}},
         "timeline": timeline,
         "until": "300s",
