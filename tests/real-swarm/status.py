@@ -1,6 +1,6 @@
-"""Keeps the results of the library in `results.json`, and writes them into the manual.
+"""Keeps the results of the built-in scenarios in `results.json`, and writes them into the manual.
 
-`python3 tests/real-swarm/status.py` writes the manual again, for example after a scenario of the library has changed.
+`python3 tests/real-swarm/status.py` writes the manual again, for example after a built-in scenario has changed.
 """
 
 from __future__ import annotations
@@ -25,6 +25,8 @@ TABLE_PAGE = ROOT / "tests/conformance/STATUS.md"
 SUMMARY_PAGE = ROOT / "docs/concepts/fidelity.md"
 BEGIN = "<!-- tests/real-swarm/status.py writes from here -->\n"
 END = "<!-- to here -->\n"
+# The manual says "run" where `play.py` says "play".
+MANUAL_WORDS: dict[str, str] = {Status.NOT_PLAYABLE: "cannot run", Status.NOT_PLAYED: "not run"}
 
 
 class Row(TypedDict, total=False):
@@ -57,13 +59,13 @@ def saved_rows() -> dict[str, Row]:
 
 
 def rows() -> dict[str, Row]:
-    """A row for each scenario of the library. A saved result counts only for the text that was judged."""
+    """A row for each built-in scenario. A saved result counts only for the text that was judged."""
     saved = saved_rows()
     current = {}
     for file in sorted(LIBRARY.glob("*.yaml"), key=lambda file: file.stem):
         row = saved.get(file.stem, Row(status=Status.NOT_PLAYED, text=text_digest(file), reasons=["it is new"]))
         if row["text"] != text_digest(file):
-            row = Row(status=Status.NOT_PLAYED, reasons=["it has changed since it was played"])
+            row = Row(status=Status.NOT_PLAYED, reasons=["it has changed since its last run"])
         current[file.stem] = row
     return current
 
@@ -115,16 +117,16 @@ def summary(current: dict[str, Row]) -> str:
     counts = Counter(row["status"] for row in current.values())
     engines = " and ".join(sorted({row["engine"] for row in current.values() if "engine" in row}))
     lines = [
-        f"| of the {len(current)} scenarios of the library, on a real swarm with Docker Engine {engines} | scenarios |",
+        f"| of the {len(current)} built-in scenarios, run on Docker Engine {engines} | scenarios |",
         "|---|---:|",
         f"| **confirmed:** all expectations hold | {counts[Status.CONFIRMED]} |",
         f"| **partly confirmed:** some hold, and the others need requests, lack a sample or depend on chance "
         f"| {counts[Status.PARTLY_CONFIRMED]} |",
         f"| **differs:** an expectation fails | {counts[Status.DIFFERS]} |",
-        f"| **not playable** | {counts[Status.NOT_PLAYABLE]} |",
+        f"| **cannot run:** the test swarm lacks something that the scenario needs | {counts[Status.NOT_PLAYABLE]} |",
     ]
     if counts[Status.NOT_PLAYED]:
-        lines.append(f"| **not played** in their present form | {counts[Status.NOT_PLAYED]} |")
+        lines.append(f"| **not run** in their present form | {counts[Status.NOT_PLAYED]} |")
     hold, need_slack, fail = (
         sum(cast(int, row.get(key, 0)) for row in current.values()) for key in ("hold", "need_slack", "fail")
     )
@@ -132,13 +134,13 @@ def summary(current: dict[str, Row]) -> str:
     lines += [
         "",
         f"{hold} expectations hold, {need_slack} of them only within the slack for times, and {fail} fail. "
-        f"The best play of a scenario counts;\n{again} scenarios also had a worse one.",
+        f"The best run of a scenario counts;\n{again} scenarios also had a worse run.",
     ]
     return "".join(f"{line}\n" for line in lines)
 
 
 def table(current: dict[str, Row]) -> str:
-    lines = ["| scenario | result | expectations that hold | plays | remarks |", "|---|---|---|---|---|"]
+    lines = ["| scenario | result | expectations that hold | runs | remarks |", "|---|---|---|---|---|"]
     explained = explanations()
     for name, row in current.items():
         holding = plays = ""
@@ -147,7 +149,8 @@ def table(current: dict[str, Row]) -> str:
             holding = f"{row.get('hold', 0)} of {row.get('hold', 0) + others}"
             plays = f"{row['best_plays']} of {row['plays']}"
         said = "; ".join(remarks(row) + ([explained[name]] if name in explained and "plays" in row else []))
-        lines.append(f"| `{name}` | {row['status']} | {holding} | {plays} | {said} |")
+        result = MANUAL_WORDS.get(row["status"], row["status"])
+        lines.append(f"| `{name}` | {result} | {holding} | {plays} | {said} |")
     return "".join(f"{line}\n" for line in lines)
 
 
@@ -163,7 +166,7 @@ def remarks(row: Row) -> list[str]:
 def pages() -> dict[Path, str]:
     """What the pages must contain."""
     current = rows()
-    generated = {SUMMARY_PAGE: summary(current), TABLE_PAGE: f"{summary(current)}\n{table(current)}"}
+    generated = {SUMMARY_PAGE: summary(current), TABLE_PAGE: table(current)}
     texts = {}
     for page, text in generated.items():
         before, rest = page.read_text().split(BEGIN)

@@ -1,4 +1,4 @@
-"""The manual shows the saved results, with a row for every scenario of the library."""
+"""The manual shows the saved results, with a row for every built-in scenario."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from script import LIBRARY
 
 def test_the_pages_are_up_to_date() -> None:
     stale = [page.name for page, text in status.pages().items() if page.read_text() != text]
-    assert not stale, "play what has changed with `play.py --save`, or run `python3 tests/real-swarm/status.py`"
+    assert not stale, "run what has changed with `play.py --save`, or run `python3 tests/real-swarm/status.py`"
 
 
 def test_each_scenario_has_a_row() -> None:
