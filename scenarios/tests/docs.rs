@@ -1,4 +1,4 @@
-//! The reference of the file format lists every key, and its example works.
+//! The reference of the file format lists every key, and its examples work.
 use std::fs;
 use std::path::Path;
 
@@ -9,16 +9,30 @@ pub(crate) fn page(name: &str) -> String {
     fs::read_to_string(path).expect("the page exists")
 }
 
-/// The reference, the page with the keys that only programs write, and that of controllers.
-fn reference() -> String {
-    page("reference/scenario-format.md")
-        + &page("reference/generated-scenarios.md")
-        + &page("reference/controllers.md")
+/// The pages in `docs/reference` that describe the keys of a scenario.
+const PAGES: [&str; 10] = [
+    "scenario-format.md",
+    "scenario-cluster.md",
+    "scenario-images.md",
+    "scenario-commands.md",
+    "scenario-faults.md",
+    "scenario-traffic.md",
+    "scenario-expectations.md",
+    "generated-scenarios.md",
+    "controllers.md",
+    "sites.md",
+];
+
+/// The text of these pages, one after the other.
+fn reference(pages: &[&str]) -> String {
+    pages.iter().map(|name| page(&format!("reference/{name}"))).collect::<Vec<String>>().join("\n")
 }
 
 #[test]
 fn the_examples_of_the_reference_are_good_scenarios() {
-    let text = reference();
+    // The pages on controllers and sites are about more than scenario files.
+    let pages: Vec<&str> = PAGES.into_iter().filter(|name| name.contains("scenario")).collect();
+    let text = reference(&pages);
     let examples: Vec<&str> =
         text.split("```yaml\n").skip(1).filter_map(|rest| rest.split("```").next()).collect();
     let [whole, objectives, entries] = examples[..] else { panic!("{} examples", examples.len()) };
@@ -36,7 +50,7 @@ fn the_examples_of_the_reference_are_good_scenarios() {
 
 #[test]
 fn every_key_is_in_the_reference() {
-    let reference = reference() + &page("reference/sites.md");
+    let reference = reference(&PAGES);
     let schema = scenarios::json_schema();
     let mut missing = Vec::new();
     for table in schema["definitions"].as_object().expect("tables").values().chain([&schema]) {

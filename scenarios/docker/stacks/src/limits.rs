@@ -1,7 +1,8 @@
 //! The limits of all input, whether it comes from a file, a command line or the Engine API.
 //!
-//! Input above a limit is refused before it takes much time or memory. `docs/reference/limits.md` has the same list, which a test
-//! checks. The module uses nothing else of this crate; it is here because this is the lowest crate that reads input.
+//! Input above a limit is refused before it takes much time or memory. `docs/reference/limits.md` lists the limits that people plan
+//! with, and a test checks their values. The module uses nothing else of this crate; it is here because this is the lowest crate that
+//! reads input.
 use std::fmt;
 use std::io::{self, Read};
 
@@ -253,13 +254,19 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_documentation_lists_exactly_these_limits() {
+    fn each_documented_limit_equals_its_constant() {
         let page = include_str!("../../../../docs/reference/limits.md");
-        let rows = page.lines().skip_while(|line| !line.starts_with("|--")).skip(1);
-        let rows: Vec<&str> = rows.take_while(|line| line.starts_with('|')).collect();
         let row = |limit: &Limit| format!("| {} | {} |", limit.what, limit.max_text());
-        let expected = ALL.iter().map(row).collect::<Vec<_>>().join("\n");
-        assert!(rows.join("\n") == expected, "the table in docs/reference/limits.md must be:\n{expected}");
+        let known: Vec<String> = ALL.iter().map(row).collect();
+        let mut count = 0;
+        for table in page.split("| what is limited | maximum |").skip(1) {
+            // The first two lines are the end of the header, and the rule below it.
+            for line in table.lines().skip(2).take_while(|line| line.starts_with('|')) {
+                assert!(known.iter().any(|text| text == line), "no limit has this row of the page: {line}");
+                count += 1;
+            }
+        }
+        assert!(count >= 20, "only {count} rows are found");
     }
 
     #[test]
