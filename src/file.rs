@@ -77,7 +77,8 @@ impl ScenarioFile {
         }
         let unreadable = |error: std::io::Error| {
             let similar = suggest::closest(&label, &library::names().collect::<Vec<_>>());
-            let hint = similar.map_or(String::new(), |name| format!(", and the library has `{name}`"));
+            let hint = similar
+                .map_or(String::new(), |name| format!(", and there is the built-in scenario `{name}`"));
             let here = std::env::current_dir().unwrap_or_default();
             ReadError(format!("cannot read {label}: {error}; paths begin at {}{hint}", here.display()))
         };

@@ -43,7 +43,7 @@ pub fn about(name: &str) -> Option<String> {
 /// A hint for an unknown scenario name.
 #[must_use]
 pub fn help(wrong: &str) -> String {
-    crate::suggest::help(wrong, names(), "library scenarios")
+    crate::suggest::help(wrong, names(), "built-in scenarios")
 }
 
 #[cfg(test)]

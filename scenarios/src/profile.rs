@@ -1,7 +1,7 @@
 //! The one profile of each service, from which all commands and all advice take what kind of program it is.
 //!
 //! `data`, `origin` and the role follow from the service alone. `concurrency` and `migration` also need the other services. `names` has the
-//! words that count as evidence, and `crate::statements` reads the corrections of stack files. `docs/reference/profile.md` has the rules.
+//! words that count as evidence, and `crate::statements` reads the corrections of stack files. `docs/reference/profile.md` gives examples.
 #![expect(clippy::must_use_candidate, reason = "only the crates of this workspace call these functions")]
 mod concurrency;
 mod data;

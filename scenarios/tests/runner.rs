@@ -168,7 +168,7 @@ fn a_spectator_sees_every_fact_and_how_far_the_run_is() {
     assert_eq!(counter.reached.last(), Some(&scenario.setup.until));
 }
 
-/// The hashes are those of version 0.2.0, whose orchestrator kept whole tasks in its queue.
+/// The hashes come from an orchestrator that kept whole tasks in its queue.
 #[test]
 fn a_task_that_goes_to_a_drained_node_is_replaced_after_a_long_batch() {
     let hashes = |until: &str| {

@@ -65,7 +65,7 @@ pub(crate) enum CliCommand {
     Shell(ShellArguments),
     /// List the built-in scenarios by topic, or search them
     List(ListArguments),
-    /// Show a run in the browser, and try commands and faults there
+    /// Open the web UI: the essay, the course, a playground or a run
     Open(OpenArguments),
     /// Print a scenario to begin with, or write the example files
     New(NewArguments),
@@ -113,8 +113,8 @@ pub(crate) enum CliCommand {
                             marks unknown keys, if a scenario begins with this line:\n\n\
                             # yaml-language-server: $schema=scenario.schema.json")]
     Schema,
-    /// Find the fewest faults that break a stack or scenario
-    #[command(long_about = "Find the fewest faults that break a stack or scenario\n\n\
+    /// Find the fewest faults that break a scenario, controller or stack
+    #[command(long_about = "Find the fewest faults that break a scenario, controller or stack\n\n\
                             The search tries single faults, then a crash after each Raft commit and each change \
                             of a task, then pairs, then triples, and writes each \
                             counterexample as a scenario. A scenario must meet its expectations. If there are \
@@ -128,7 +128,7 @@ pub(crate) enum CliCommand {
 // The scenario to run, and changes to it.
 #[derive(Args, Debug)]
 pub(crate) struct Selection {
-    /// Scenario file, stack file, dump, name in the library, or - for standard input
+    /// Scenario file, stack file, dump, built-in scenario, or - for standard input
     #[arg(value_name = "SCENARIO", required_unless_present = "compose_file", value_hint = ValueHint::FilePath)]
     pub(crate) file: Option<String>,
     /// Read the file as a stack file, even if it is not recognized as one
@@ -176,7 +176,7 @@ pub(crate) struct RunArguments {
     /// Run again without this timeline entry, and show only the differences. Give its line number, or its time such as 30s; may be repeated
     #[arg(long, value_name = "ENTRY", value_parser = entry_name, conflicts_with_all = NOT_WITH_WITHOUT)]
     pub(crate) without: Vec<EntryName>,
-    /// Print only the answer, on one screen. This is the default on a terminal
+    /// Print only the summary, on one screen. This is the default on a terminal
     #[arg(long, conflicts_with_all = ["details", "without", "also"])]
     pub(crate) brief: bool,
     /// Output format
@@ -191,7 +191,7 @@ pub(crate) struct RunArguments {
     /// Write the run to this file for trace viewers such as ui.perfetto.dev; - for standard output
     #[arg(long, value_name = "FILE")]
     pub(crate) perfetto: Option<PathBuf>,
-    /// Write an HTML page of the run, metrics, tables and charts to this folder
+    /// Write an HTML report of the run, metrics, tables and charts to this folder
     #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR")]
     pub(crate) report: Option<PathBuf>,
     #[command(flatten)]
@@ -207,7 +207,7 @@ pub(crate) struct RunArguments {
     pub(crate) check: bool,
     #[command(flatten)]
     pub(crate) verdict: VerdictArguments,
-    /// Language of the events, the expectations and the HTML page; docker's output is not translated
+    /// Language of the events, the expectations and the HTML report; docker's output is not translated
     #[arg(long, value_parser = crate::language::parser(), default_value = "en")]
     pub(crate) lang: reports::locale::Locale,
     /// Skip the extra runs that look for changes to prevent failed requests
@@ -236,7 +236,7 @@ pub(crate) struct WhyArguments {
     /// Explain the state at this time instead of the end of the run
     #[arg(long, value_name = "TIME", value_parser = time)]
     pub(crate) at: Option<SimTime>,
-    /// Language of the answer
+    /// Language of the explanation
     #[arg(long, value_parser = crate::language::parser(), default_value = "en")]
     pub(crate) lang: reports::locale::Locale,
     /// Output format
@@ -264,7 +264,7 @@ impl WhyArguments {
 
 #[derive(Args, Debug)]
 pub(crate) struct TestArguments {
-    /// Scenario files, folders of them, stack files, or names in the library
+    /// Scenario files, folders of them, stack files, or built-in scenarios
     #[arg(value_name = "PATH", required_unless_present = "compose_file", value_hint = ValueHint::AnyPath)]
     pub(crate) paths: Vec<String>,
     #[command(flatten)]
@@ -382,7 +382,7 @@ pub(crate) struct NewArguments {
     /// Stack files that the scenario deploys as one stack. The scenario contains their paths, not their contents
     #[arg(value_name = "STACK", group = "stack_files", value_hint = ValueHint::FilePath)]
     pub(crate) files: Vec<String>,
-    /// Print this scenario of the library; `swarm-sim list` shows the names
+    /// Print this built-in scenario; `swarm-sim list` shows the names
     #[arg(long, value_name = "NAME", conflicts_with_all = ["files", "stack", "mtbf"], conflicts_with_all = StackArguments::IDS)]
     pub(crate) from: Option<String>,
     /// Write the example files of the manual into a folder [default: examples]. Existing files are kept

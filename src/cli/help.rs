@@ -27,9 +27,9 @@ pub(crate) fn command() -> Command {
     // Clap cannot put commands under several headings, so they are part of the template.
     let header = STYLES.get_header();
     let template = format!(
-        "{{about}}\n\n{}\n{{usage-heading}} {{usage}}\n\n{}{}\n{header}Options:{header:#}\n{{options}}{{after-help}}",
-        questions(),
+        "{{about}}\n\n{{usage-heading}} {{usage}}\n\n{}{}\n{}\n{header}Options:{header:#}\n{{options}}{{after-help}}",
         described_commands(&program),
+        questions(),
         named_commands()
     );
     program.help_template(template).after_help(program_end())
@@ -45,6 +45,7 @@ pub(crate) fn about(command: &Command) -> String {
     command.get_about().map(StyledStr::to_string).unwrap_or_default()
 }
 
+/// The questions about a stack. They follow the last described group, whose commands answer them.
 fn questions() -> String {
     let literal = STYLES.get_literal();
     let width = QUESTIONS.iter().map(|(question, _)| question.len()).max().unwrap_or_default();

@@ -235,7 +235,8 @@ impl ScenarioSource {
 pub(crate) fn similar_scenario(name: &str) -> Option<String> {
     let names: Vec<String> = library::closest(name).iter().map(|name| format!("`{name}`")).collect();
     let choices = reports::phrases::joined(&names, "or");
-    (!names.is_empty()).then(|| format!("did you mean {choices}? `swarm-sim list` shows the library"))
+    (!names.is_empty())
+        .then(|| format!("did you mean {choices}? `swarm-sim list` shows the built-in scenarios"))
 }
 
 /// The error of a command that was called without its scenario.
@@ -244,7 +245,7 @@ pub(crate) fn missing_scenario(command: &str) -> CliError {
 }
 
 fn scenario_help() -> String {
-    "give a scenario file, a stack file, `-` for standard input, or a name from the library, such as\n  \
+    "give a scenario file, a stack file, `-` for standard input, or a built-in scenario, such as\n  \
      worker-failure           a worker loses power\n  \
      leader-failover          the managers elect a new leader\n  \
      rolling-update-defaults  a service gets a new image\n\

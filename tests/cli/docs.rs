@@ -34,7 +34,7 @@ fn root() -> &'static Path {
 #[test]
 fn the_readme_shows_real_output() {
     let (folder, commands) = follow("README.md");
-    assert_eq!(commands, 1);
+    assert_eq!(commands, 2);
     let chart = fs::read_to_string(folder.join("out/tasks.svg")).expect("the report has the chart");
     expect_file!["../../docs/crash-tasks.svg"].assert_eq(&chart);
 }
@@ -157,7 +157,14 @@ fn execute(folder: &Path, steps: &[Vec<&str>]) -> String {
     // The simulated client stands in for the real one, which `examples/served/test.sh` tries.
     let mut script = "exec 2>&1; docker() { swarm-sim ctl docker \"$@\"; }\n".to_owned();
     for step in steps {
-        script += step[0];
+        let line = step[0].replace("cargo run --", "swarm-sim");
+        script += &line;
+
+        // On a terminal, `run` prints its summary unless the line asks for something else.
+        let asks_for_more = ["|", ">", ";", "--details", "--format", "--brief", "--without", "--also"];
+        if line.starts_with("swarm-sim run ") && !asks_for_more.iter().any(|word| line.contains(word)) {
+            script += " --brief";
+        }
         if step[0] == "swarm-sim shell" {
             let typed = step[1..].iter().filter_map(|line| line.strip_prefix("manager1$ "));
             script += &format!(" --echo <<'END'\n{}\nEND", typed.collect::<Vec<_>>().join("\n"));

@@ -9,7 +9,10 @@ pub fn commands() -> Vec<(String, Option<String>)> {
     let (_, rest) = help.split_once("<COMMAND>\n").expect("the commands follow the usage");
     let (groups, _) = rest.split_once("\nOptions:").expect("the options follow the commands");
     let mut commands = Vec::new();
-    for line in groups.lines() {
+    // The questions about a stack stand between the commands, and begin with a capital.
+    let is_question =
+        |line: &str| line.strip_prefix("  ").is_some_and(|row| row.starts_with(char::is_uppercase));
+    for line in groups.lines().filter(|line| !is_question(line)) {
         if let Some((name, about)) = line.strip_prefix("  ").and_then(|row| row.split_once(' ')) {
             commands.push((name.to_owned(), Some(about.trim().to_owned())));
         } else if let Some((_, names)) = line.split_once(": ") {
@@ -23,7 +26,7 @@ pub fn commands() -> Vec<(String, Option<String>)> {
 fn the_help_of_a_command_begins_with_its_line_in_the_list_and_has_examples() {
     let folder = folder("help");
     let commands = commands();
-    assert_eq!(commands.first().map(|(name, _)| name.as_str()), Some("audit"));
+    assert_eq!(commands.first().map(|(name, _)| name.as_str()), Some("new"));
     for (name, about) in commands {
         let help = run(&folder, &["help", &name]).stdout;
         assert!(about.is_none_or(|about| help.lines().next() == Some(&about)), "{name}");

@@ -48,28 +48,28 @@ pub(super) const RETRIED: MetricKind = MetricKind {
 pub(super) const LATENCY_P50: MetricKind = MetricKind {
     name: "request_latency_p50_ns",
     label: "request latency p50",
-    meaning: "Time from sending to the answer that half of the answered requests did not exceed.",
+    meaning: "Time from sending to the response that half of the answered requests did not exceed.",
     source: Source::End(|end| latency(end, 50)),
 };
 
 pub(super) const LATENCY_P90: MetricKind = MetricKind {
     name: "request_latency_p90_ns",
     label: "request latency p90",
-    meaning: "Time from sending to the answer that 90 % of the answered requests did not exceed.",
+    meaning: "Time from sending to the response that 90 % of the answered requests did not exceed.",
     source: Source::End(|end| latency(end, 90)),
 };
 
 pub(super) const LATENCY_P99: MetricKind = MetricKind {
     name: "request_latency_p99_ns",
     label: "request latency p99",
-    meaning: "Time from sending to the answer that 99 % of the answered requests did not exceed.",
+    meaning: "Time from sending to the response that 99 % of the answered requests did not exceed.",
     source: Source::End(|end| latency(end, 99)),
 };
 
 pub(super) const LATENCY_MAX: MetricKind = MetricKind {
     name: "request_latency_max_ns",
     label: "request latency max",
-    meaning: "Longest time from sending to the answer.",
+    meaning: "Longest time from sending to the response.",
     source: Source::End(|end| latency(end, 100)),
 };
 

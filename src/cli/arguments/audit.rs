@@ -45,7 +45,7 @@ pub(crate) enum AuditFormat {
     Markdown,
     /// One JSON object
     Json,
-    /// A page with the runs, in one file
+    /// An HTML report with the runs, in one file
     Html,
 }
 
@@ -54,7 +54,7 @@ pub(crate) enum AuditFormat {
 pub(crate) enum AuditFailOn {
     /// Data or users may be affected
     Warning,
-    /// Data can be lost, or users stay without an answer
+    /// Data can be lost, or users get no response
     Problem,
     /// Data can be lost
     Data,

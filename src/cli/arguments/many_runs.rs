@@ -16,7 +16,7 @@ use super::{
 #[derive(Args, Debug)]
 #[command(mut_arg("mtbf", |mtbf| mtbf.conflicts_with_all(["storms", "shard", "merge"])))]
 pub(crate) struct SweepArguments {
-    /// Scenario file, stack file, name in the library, or - for standard input
+    /// Scenario file, stack file, built-in scenario, or - for standard input
     #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath, conflicts_with_all = ["shard", "merge"])]
     pub(crate) file: Option<String>,
     /// Read the file as a stack file, even if it is not recognized as one
@@ -24,7 +24,7 @@ pub(crate) struct SweepArguments {
     pub(crate) stack: bool,
     #[command(flatten)]
     pub(crate) stacks: StackArguments,
-    /// Instead of a scenario, run a random cluster with random faults for each seed, as `swarm-sim storm --seeds` does
+    /// Instead of a scenario, run the self-test of `swarm-sim storm --seeds`: a random cluster with random faults for each seed
     #[arg(long, conflicts_with_all = ["file", "stack", "vary", "ties", "shard", "merge"], conflicts_with_all = StackArguments::IDS)]
     pub(crate) storms: bool,
     /// Virtual minutes of faults per storm
@@ -74,7 +74,7 @@ pub(crate) struct SweepArguments {
 #[derive(Args, Debug)]
 #[command(mut_arg("mtbf", |mtbf| mtbf.conflicts_with_all(["also"])))]
 pub(crate) struct CompareArguments {
-    /// Scenario file, stack file or name in the library
+    /// Scenario file, stack file or built-in scenario
     #[arg(value_name = "SCENARIO", required_unless_present = "compose_file", value_hint = ValueHint::FilePath)]
     pub(crate) file: Option<String>,
     /// A second scenario, or changes to the first one as NAME=VALUE[,NAME=VALUE]. Two sets of changes are compared with each other
@@ -108,7 +108,7 @@ pub(crate) struct CompareArguments {
 
 #[derive(Args, Debug)]
 pub(crate) struct SurviveArguments {
-    /// Scenario file, stack file or name in the library; hosts are lost after its end
+    /// Scenario file, stack file or built-in scenario; hosts are lost after its end
     #[arg(value_name = "SCENARIO", required_unless_present = "compose_file", value_hint = ValueHint::FilePath)]
     pub(crate) file: Option<String>,
     /// Read the file as a stack file, even if it is not recognized as one
@@ -131,7 +131,7 @@ pub(crate) struct SurviveArguments {
     /// Write the worst case to this file, as a scenario
     #[arg(long, value_name = "FILE")]
     pub(crate) out: Option<PathBuf>,
-    /// Write two scenario files to this folder: one that confirms the answer, and one that fails with one more lost host or
+    /// Write two scenario files to this folder: one that confirms the result, and one that fails with one more lost host or
     /// one worker fewer
     #[arg(long, value_name = "DIR", value_hint = ValueHint::DirPath)]
     pub(crate) scenarios: Option<PathBuf>,
@@ -166,7 +166,7 @@ pub(crate) struct SizeArguments {
     /// Try at most this many workers
     #[arg(long, value_name = "N", default_value_t = 50, value_parser = whole_number(1, 1_000_u16))]
     pub(crate) most: u16,
-    /// Write two scenario files to this folder: one that confirms the answer, and one that fails with one more lost host or
+    /// Write two scenario files to this folder: one that confirms the result, and one that fails with one more lost host or
     /// one worker fewer
     #[arg(long, value_name = "DIR", value_hint = ValueHint::DirPath, conflicts_with = "count_limits")]
     pub(crate) scenarios: Option<PathBuf>,

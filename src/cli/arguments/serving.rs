@@ -8,7 +8,7 @@ use super::{TiesArgument, whole_number};
 
 #[derive(Args, Debug)]
 pub(crate) struct OpenArguments {
-    /// Scenario file, stack file, name in the library, `reconciliation` for the essay, or - for standard input [default: an empty playground]
+    /// Scenario file, stack file, built-in scenario, `reconciliation` for the essay, or - for standard input [default: an empty playground]
     #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath)]
     pub(crate) file: Option<String>,
     /// Read the file as a stack file, even if it is not recognized as one
@@ -16,7 +16,7 @@ pub(crate) struct OpenArguments {
     pub(crate) stack: bool,
     #[command(flatten)]
     pub(crate) ties: TiesArgument,
-    /// Language of the page [default: from the environment variable LANG, or else from the browser]
+    /// Language of the web UI [default: from the environment variable LANG, or else from the browser]
     #[arg(long, value_parser = crate::language::parser())]
     pub(crate) lang: Option<reports::locale::Locale>,
     /// Port on localhost, open to all users of this machine [default: the first free one from 23770]
@@ -29,7 +29,7 @@ pub(crate) struct OpenArguments {
 
 #[derive(Args, Debug)]
 pub(crate) struct ServeArguments {
-    /// Scenario file, stack file or name in the library to begin with [default: a new cluster]
+    /// Scenario file, stack file or built-in scenario to begin with [default: a new cluster]
     #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath, conflicts_with_all = ["managers", "workers"])]
     pub(crate) file: Option<String>,
     /// Number of managers
@@ -43,7 +43,7 @@ pub(crate) struct ServeArguments {
     /// Simulated seconds per real second; with 0, time passes only with `ctl run` and for clients that wait
     #[arg(long, value_name = "N", default_value_t = 1.0, value_parser = speed)]
     pub(crate) speed: f64,
-    /// Port on localhost for the first manager and the page, open to all users of this machine [default: a free port that needs a token]
+    /// Port on localhost for the first manager and the web UI, open to all users of this machine [default: a free port that needs a token]
     #[arg(long, value_name = "N", value_parser = whole_number(1, u16::MAX))]
     pub(crate) port: Option<u16>,
     /// New folder for the Unix sockets of all hosts [default: a temporary folder]

@@ -15,7 +15,7 @@ pub(crate) struct CompletionsArguments {
 
 #[derive(Args, Debug)]
 pub(crate) struct ManArguments {
-    /// Print the page of this command [default: the page of swarm-sim itself]
+    /// Print the man page of this command [default: the man page of swarm-sim itself]
     pub(crate) command: Option<String>,
     /// Write the pages of swarm-sim and of all its commands to this folder
     #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", conflicts_with = "command")]

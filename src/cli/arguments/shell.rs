@@ -9,7 +9,7 @@ use super::{time, whole_number};
 
 #[derive(Args, Debug)]
 pub(crate) struct ShellArguments {
-    /// Scenario file, stack file, or name in the library [default: three hosts without a swarm]
+    /// Scenario file, stack file, or built-in scenario [default: three hosts without a swarm]
     #[arg(value_name = "SCENARIO", value_hint = ValueHint::FilePath)]
     pub(crate) file: Option<String>,
     /// Begin at this time of the scenario, such as 30s [default: after its timeline]

@@ -12,7 +12,7 @@ use super::{ControllerArguments, Format, StackArguments, job_count, limited_seed
 
 #[derive(Args, Debug)]
 pub(crate) struct StormArguments {
-    /// Scenario file, stack file, dump, name in the library, or - for standard input
+    /// Scenario file, stack file, dump, built-in scenario, or - for standard input
     #[arg(value_name = "FILE", value_hint = ValueHint::FilePath, required_unless_present_any = ["seeds", "compose_file"])]
     #[arg(conflicts_with_all = ["seeds", "minutes", "basic", "zones"])]
     pub(crate) file: Option<String>,
@@ -27,7 +27,7 @@ pub(crate) struct StormArguments {
     /// Folder for the scenario files of counterexamples
     #[arg(long, value_hint = ValueHint::DirPath, value_name = "DIR", default_value = "storms")]
     pub(crate) out: PathBuf,
-    /// Test the simulator with the random clusters of these seeds; 0..50 means 0 to 49
+    /// Test the simulator itself with a storm, a random cluster with random faults, for each of these seeds; 0..50 means 0 to 49
     #[arg(long, value_name = "A..B", value_parser = limited_seeds, help_heading = WITHOUT_FILE)]
     #[arg(conflicts_with_all = ["stack", "faults", "at_once", "no_repair", "runs", "controllers"], conflicts_with_all = StackArguments::IDS)]
     pub(crate) seeds: Option<Range<u64>>,
@@ -38,7 +38,7 @@ pub(crate) struct StormArguments {
     #[arg(long, value_name = "N", default_value_t = 60, value_parser = whole_number(1, 10_000_u32), help_heading = WITHOUT_FILE)]
     #[arg(conflicts_with = "compose_file")]
     pub(crate) minutes: u32,
-    /// Leave out the stack, jobs, secrets, networks and registry faults, as version 0.1.0 did
+    /// Leave out the stack, jobs, secrets, networks and registry faults
     #[arg(long, conflicts_with = "compose_file", help_heading = WITHOUT_FILE)]
     pub(crate) basic: bool,
     #[command(flatten)]
@@ -47,7 +47,7 @@ pub(crate) struct StormArguments {
     values: ValuesArgument,
 }
 
-const WITHOUT_FILE: &str = "Without a file";
+const WITHOUT_FILE: &str = "Self-test, without a file";
 
 #[derive(Args, Debug)]
 pub(crate) struct AroundArguments {

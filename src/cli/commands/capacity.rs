@@ -84,11 +84,11 @@ pub(super) fn remark_on_witnesses(folder: &Path, witnesses: &Witnesses, source: 
         (None, _) => "no scenario was written, because there is no answer".to_owned(),
         (Some(_), None) => {
             format!(
-                "`swarm-sim run {holds}` shows the answer; no run was found that fails with a worker fewer"
+                "`swarm-sim run {holds}` shows the result; no run was found that fails with a worker fewer"
             )
         }
         (Some(_), Some(_)) => {
-            format!("`swarm-sim run {holds}` shows the answer, and {fails} fails one step beyond it")
+            format!("`swarm-sim run {holds}` shows the result, and {fails} fails one step beyond it")
         }
     });
     witnesses.holds.iter().for_each(|text| scenario_folder::remark_on_what_it_lacks(folder, text, source));

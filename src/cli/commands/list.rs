@@ -26,7 +26,7 @@ pub(crate) fn run(arguments: &ListArguments) -> Result<ExitStatus, CliError> {
     // A topic that has the words in its title comes first.
     topics.sort_indirect_by_key(|(title, _)| !contains_all(title, &words));
     let Some((_, [first, ..])) = topics.first().map(|(title, entries)| (title, entries.as_slice())) else {
-        let problem = format!("no scenario of the library mentions `{}`", arguments.words.join(" "));
+        let problem = format!("no built-in scenario mentions `{}`", arguments.words.join(" "));
         return Err(CliError::refused(problem, "try a shorter word, or `swarm-sim list` for all of them"));
     };
     let width = output::width();

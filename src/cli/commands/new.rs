@@ -20,7 +20,7 @@ pub(crate) fn run(arguments: &NewArguments) -> Result<ExitStatus, CliError> {
         return Ok(ExitStatus::Passed);
     }
     if let Some(name) = files.iter().find(|name| stacks.compose_file.is_empty() && is_only_in_library(name)) {
-        let help = format!("to copy this scenario of the library, write `swarm-sim new --from {name}`");
+        let help = format!("to copy this built-in scenario, write `swarm-sim new --from {name}`");
         return Err(CliError::refused(format!("no such file: {name}"), help));
     }
     let has_stack = !(files.is_empty() && stack.is_empty() && stacks.compose_file.is_empty());
@@ -71,6 +71,6 @@ fn is_only_in_library(name: &str) -> bool {
 
 fn not_in_library(name: &str) -> CliError {
     let similar = similar_scenario(name.strip_suffix(".yaml").unwrap_or(name));
-    let help = similar.unwrap_or_else(|| "`swarm-sim list` shows the library".to_owned());
-    CliError::refused(format!("the library has no scenario `{name}`"), help)
+    let help = similar.unwrap_or_else(|| "`swarm-sim list` shows the built-in scenarios".to_owned());
+    CliError::refused(format!("there is no built-in scenario `{name}`"), help)
 }

@@ -84,7 +84,7 @@ fn serve(served: Served, port: Option<u16>, no_browser: bool) -> Result<ExitStat
         let port =
             port.map_or(format!("any port from {}", DEFAULT_PORTS.start), |port| format!("port {port}"));
         CliError::refused(
-            format!("cannot serve the page on {port}: {error}"),
+            format!("cannot serve the web UI on {port}: {error}"),
             "choose another one with --port",
         )
     };
@@ -193,5 +193,5 @@ async fn check_origin(request: Request, next: Next) -> Response {
     if refusal(request.headers(), Reach::Machine).is_none() {
         return next.run(request).await;
     }
-    (StatusCode::FORBIDDEN, "this address answers only the page of swarm-sim\n").into_response()
+    (StatusCode::FORBIDDEN, "this address answers only the web UI of swarm-sim\n").into_response()
 }

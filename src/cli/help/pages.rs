@@ -40,28 +40,30 @@ pub(crate) const EXIT_CODES: [(u8, &str); 5] = [
     (130, "Interrupted"),
 ];
 
-/// The questions with which the help begins, each with the command that answers it.
+/// The questions about a stack, each with the command that answers it.
 pub(crate) const QUESTIONS: &[Example] = &[
     ("What can break my stack?", "swarm-sim audit stack.yml"),
-    ("What will this change do?", "swarm-sim plan stack.yml --was git:main --fail-on new"),
+    ("What will this change do?", "swarm-sim plan stack.yml --was git:main"),
     ("How available is it?", "swarm-sim run stack.yml --mtbf 30d"),
     ("What is wrong now?", "swarm-sim doctor"),
 ];
 
 /// The examples in the help of the program itself.
 pub(crate) const FIRST_EXAMPLES: &[Example] = &[
-    ("Read how a cluster repairs itself, with live figures", "swarm-sim open reconciliation"),
     ("See what happens when a worker loses power", "swarm-sim run worker-failure"),
     ("Begin a scenario of your own", "swarm-sim new > first.yaml"),
+    ("Search for the faults that break it", "swarm-sim storm first.yaml"),
+    ("Read how a cluster repairs itself, with live figures", "swarm-sim open reconciliation"),
 ];
 
 /// All commands, in the order of the help.
 pub(crate) const GROUPS: &[Group] = &[
-    described("Check your stack or cluster", &[AUDIT, PLAN, DOCTOR]),
-    described("Learn", &[LEARN, SHELL, LIST, OPEN]),
-    described("Simulate", &[NEW, RUN, WHY, TEST]),
+    described("Replay a scenario", &[NEW, LIST, RUN, WHY, TEST]),
+    described("Test a property", &[STORM]),
+    described("Learn reconciliation", &[OPEN, LEARN, SHELL]),
+    described("Check a stack", &[AUDIT, PLAN, DOCTOR]),
     named("Measure over many runs", &[SWEEP, COMPARE]),
-    named("Follow up on an audit", &[STORM, SURVIVE, SIZE]),
+    named("Size a cluster", &[SURVIVE, SIZE]),
     named("Connect your cluster and tools", &[DUMP, IMPORT, SERVE, CTL]),
     named("Set up your shell and editor", &[COMPLETIONS, MAN, SCHEMA]),
     named("Develop the simulator", &[CONFORM]),
@@ -88,7 +90,7 @@ const SHELL: Page = page(
 const LIST: Page = page(
     "list",
     &[
-        ("List the whole library", "swarm-sim list"),
+        ("List all built-in scenarios", "swarm-sim list"),
         ("Find scenarios about rollbacks", "swarm-sim list rollback"),
         ("Find scenarios that mention both words", "swarm-sim list leader disk"),
     ],
@@ -108,7 +110,7 @@ const NEW: Page = page(
     "new",
     &[
         ("Begin with a short, commented scenario", "swarm-sim new > first.yaml"),
-        ("Copy a scenario of the library", "swarm-sim new --from quorum-lost > mine.yaml"),
+        ("Copy a built-in scenario", "swarm-sim new --from quorum-lost > mine.yaml"),
         ("Deploy your stack to ten workers", "swarm-sim new docker-stack.yml --workers 10 > shop.yaml"),
         ("Get the files that the guides use", "swarm-sim new --examples"),
     ],
@@ -117,11 +119,11 @@ const NEW: Page = page(
 const RUN: Page = page(
     "run",
     &[
-        ("Run a scenario of the library", "swarm-sim run worker-failure"),
+        ("Run a built-in scenario", "swarm-sim run worker-failure"),
         ("Change a setting for one run", "swarm-sim run worker-failure --set settings.heartbeat=4s"),
         ("See what differs without the fault at 30 s", "swarm-sim run worker-failure --without 30s"),
         ("See why a task is placed on its node", "swarm-sim run worker-failure --explain web.3"),
-        ("Write a page, metrics and charts", "swarm-sim run first.yaml --report report"),
+        ("Write an HTML report, metrics and charts", "swarm-sim run first.yaml --report report"),
         ("Simulate the first deployment of a stack file", "swarm-sim run docker-stack.yml"),
         ("See how available it is over a year", "swarm-sim run docker-stack.yml --mtbf 30d --mttr 1h"),
         ("See what Kubernetes would do", "swarm-sim run worker-failure --also kubernetes"),
@@ -225,7 +227,7 @@ const AUDIT: Page = page(
         ("Audit the cluster that docker is connected to", "swarm-sim dump | swarm-sim audit -"),
         ("Audit a stack on three assumed nodes", "swarm-sim audit docker-stack.yml --managers 1 --workers 2"),
         (
-            "Write a page on which each run can be watched",
+            "Write an HTML report in which each run can be watched",
             "swarm-sim audit dump.json --format html > audit.html",
         ),
     ],
@@ -246,7 +248,7 @@ const SERVE: Page = page(
     "serve",
     &[
         ("Serve a new cluster; paste the printed DOCKER_HOST into another terminal", "swarm-sim serve"),
-        ("Play a scenario, ten times as fast as real time", "swarm-sim serve worker-failure --speed 10"),
+        ("Serve a scenario, ten times as fast as real time", "swarm-sim serve worker-failure --speed 10"),
     ],
 );
 
@@ -277,7 +279,7 @@ const COMPLETIONS: Page = page(
 const MAN: Page = page(
     "man",
     &[
-        ("Read the page of a command", "swarm-sim man run | man -l -"),
+        ("Read the man page of a command", "swarm-sim man run | man -l -"),
         ("Install all pages", "swarm-sim man --out ~/.local/share/man/man1"),
     ],
 );

@@ -216,7 +216,7 @@ fn read(name: &str, must_be_stack: bool) -> Result<Vec<u8>, CliError> {
 fn check_library_name(name: &str) -> Result<(), CliError> {
     let stem = Path::new(name).file_stem().and_then(|stem| stem.to_str()).unwrap_or_default();
     if library::text(stem).is_some() {
-        let help = format!("the library has a scenario of this name: write `{stem}`");
+        let help = format!("a built-in scenario has this name: write `{stem}`");
         return Err(CliError::refused(format!("no such file: {name}"), help));
     }
     if name.contains(['.', '/', std::path::MAIN_SEPARATOR]) {

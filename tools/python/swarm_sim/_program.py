@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any
 
 Source = str | Path | Mapping[str, Any]
-"""A scenario or a stack: a path, a name in the library, text with a line break, or a dictionary."""
+"""A scenario or a stack: a path, the name of a built-in scenario, text with a line break, or a dictionary."""
 
 _NOT_CONSECUTIVE = "seeds must be consecutive, such as [1, 2, 3] or range(1, 4); for others, call `run` with each seed"
 

@@ -26,7 +26,7 @@ class Run:
     data: dict[str, Any] = field(repr=False)
     """Everything as `swarm-sim run --format json` prints it."""
     page: str = field(repr=False)
-    """The page as HTML."""
+    """The report as HTML."""
     series: Series = field(default_factory=Series, repr=False)
     """The time series, tasks and jobs as tables: `series["traffic"]`, or `series.data_frame("traffic")`."""
     untested: list[Untested] = field(default_factory=list)
@@ -37,7 +37,7 @@ class Run:
     """The harm that goes on at the end and that no expectation names, each with its `kind`, `subject` and `text`."""
 
     def _repr_html_(self) -> str:
-        # Without a base of its own, the links of the page would lead to the notebook.
+        # Without a base of its own, the links of the report would lead to the notebook.
         page = self.page.replace("<head>", '<head><base href="about:srcdoc">', 1)
         return f'<iframe srcdoc="{html.escape(page)}" width="100%" height="640" style="border:0"></iframe>'
 
@@ -75,7 +75,7 @@ def run(
     controllers: Mapping[str, str] | object = None,
     **parameters: object,
 ) -> Run:
-    """Runs a scenario: a file, a name in the library, YAML text with a line break, or a dictionary.
+    """Runs a scenario: a file, a built-in scenario, YAML text with a line break, or a dictionary.
 
     `controllers` has the shell command of each controller that it declares: `{"rotate": "sh rotate.sh"}`.
     Other keywords set its parameters: `run("enough-managers", Options(until="90s"), managers=5)`.

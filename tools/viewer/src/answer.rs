@@ -69,14 +69,14 @@ enum Question {
     },
 }
 
-/// Answers a question of the page, and keeps nothing. Commands of scenarios see the files of `client`.
+/// Answers a request of the web UI, and keeps nothing. Commands of scenarios see the files of `client`.
 #[must_use]
 pub fn answer(question: &str, client: &Client<'_>) -> String {
     Sessions::default().answer(question, client)
 }
 
 impl Sessions {
-    /// Answers a question of the page. Commands of scenarios see the files of `client`, which is the same in all calls.
+    /// Answers a request of the web UI. Commands of scenarios see the files of `client`, which is the same in all calls.
     #[must_use]
     pub fn answer(&self, question: &str, client: &Client<'_>) -> String {
         let answered = match serde_json::from_str(question) {
@@ -112,7 +112,7 @@ impl Sessions {
                 let secrets: Vec<bool> = texts.iter().map(|text| masking::may_contain_secret(text)).collect();
                 Ok(json!({ "secrets": secrets }).to_string())
             }
-            Err(error) => Err(format!("this is not a question of the page: {error}")),
+            Err(error) => Err(format!("this is not a request of the web UI: {error}")),
         };
         answered.unwrap_or_else(|problem| json!({ "problem": problem }).to_string())
     }

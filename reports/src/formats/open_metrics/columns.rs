@@ -65,7 +65,7 @@ fn write_column<'a, Row>(
 /// Writes the latencies of each source as a cumulative histogram.
 pub(super) fn write_histogram(recording: &Recording, writer: &mut Writer<'_>) -> io::Result<()> {
     let family =
-        Family::histogram("request_latency_ns", "Time from sending to the answer, including retries.");
+        Family::histogram("request_latency_ns", "Time from sending to the response, including retries.");
     let bounds = bucket_bounds(recording);
     for rows in rows_by_object(&steps::traffic(), recording) {
         writer.begin(&family)?;

@@ -1,7 +1,7 @@
 //! Reasons, as the end of a sentence.
 use sim_core::kernel::SimTime;
 use sim_core::metrics::Names;
-use sim_core::model::command::NodeCommand;
+use sim_core::model::command::{NodeCommand, ServiceCommand};
 use sim_core::model::{CommandId, DockerCommand};
 
 use crate::say;
@@ -19,10 +19,16 @@ pub(crate) fn reason_of_command(
     say!(locale, "story-because-command", command = command_words(line, command, names), at = locale.time(at))
 }
 
-/// A command without its flags: `service scale web`. A `node update` keeps those that say what it does.
+/// A command without its flags: `service scale web=3`. A `node update` keeps those that say what it does.
 pub(crate) fn command_words(line: &str, command: CommandId, names: &Names) -> String {
     let words = || line.split_whitespace().skip_while(|word| word.contains('=') || *word == "docker");
-    let services = names.services_of(command).iter().map(String::as_str);
+    let operands = match names.command(command) {
+        Some(DockerCommand::Service(ServiceCommand::Scale { replicas, .. })) => {
+            replicas.iter().map(|(service, count)| format!("{service}={count}")).collect()
+        }
+        _ => names.services_of(command).to_vec(),
+    };
+    let services = operands.iter().map(String::as_str);
     // A stack can have many services. Its own name is the last word.
     let stack = words().last().filter(|_| matches!(names.command(command), Some(DockerCommand::Stack(_))));
     let is_of_nodes = matches!(names.command(command), Some(DockerCommand::Node(_)));

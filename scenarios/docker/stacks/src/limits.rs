@@ -34,7 +34,7 @@ macro_rules! limits {
             #[doc = concat!("The maximum ", $what, ".")]
             pub const $name: Limit = Limit { what: $what, max: $max, help: $help, name: stringify!($name), unit: Unit::$unit };
         )*
-        /// All limits, in the order of the documentation.
+        /// All limits.
         pub const ALL: &[Limit] = &[$($name),*];
     };
 }

@@ -206,7 +206,7 @@ impl Job<'_> {
             }
         }
         if found.is_none() && name == SOME_CONTAINER {
-            self.fail("docker: this host has no running container for the placeholder of the page");
+            self.fail("docker: this host has no running container for the placeholder of the tutorial");
             return None;
         }
         let problem = match found {

@@ -138,8 +138,8 @@ impl ServiceCommand {
         }
     }
 
-    /// The services to which it refers, as the user wrote them: `web`, or `web=5` with `scale`. Empty for a new
-    /// service without a name, and for a list of all services.
+    /// The services to which it refers, as the user wrote them. Empty for a new service without a name,
+    /// and for a list of all services.
     #[must_use]
     pub fn services(&self) -> Vec<String> {
         match self {
@@ -151,7 +151,7 @@ impl ServiceCommand {
             | ServiceCommand::Rollback { service, .. }
             | ServiceCommand::Logs { service, .. } => vec![service.clone()],
             ServiceCommand::Scale { replicas, .. } => {
-                replicas.iter().map(|(service, replicas)| format!("{service}={replicas}")).collect()
+                replicas.iter().map(|(service, _)| service.clone()).collect()
             }
             ServiceCommand::Remove { services }
             | ServiceCommand::Tasks { services, .. }

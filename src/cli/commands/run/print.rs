@@ -45,7 +45,7 @@ pub(super) fn print(
     let (assumptions, uncounted) =
         source.year.as_ref().map(|year| (year.basis(), year.uncounted())).unwrap_or_default();
     let input = AnswerInput { assumptions, uncounted, ..answer_input(scenario, outcome) };
-    let answer = steps.next("finding the answer", || RunAnswer::new(&run, input));
+    let answer = steps.next("writing the summary", || RunAnswer::new(&run, input));
     let answer = answer.with_remedies(&examined.remedies).with_site_fixes(examined.site_fixes.clone());
     let write_json = |out: &mut dyn Write| {
         let mut object = RunJson::of(&answer);

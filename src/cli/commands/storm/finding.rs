@@ -68,8 +68,10 @@ impl Findings {
         if report.found.is_empty() && report.broken_anyway.is_empty() {
             return Findings { anyway: None, found: Vec::new() };
         }
-        let bar =
-            progress::bar(report.found.len() as u64, "{bar:30} {pos} of {len} findings explained, {elapsed}");
+        let bar = progress::bar(
+            report.found.len() as u64,
+            "{bar:30} {pos} of {len} counterexamples explained, {elapsed}",
+        );
         let own = Case::default();
         let reference = run_with_facts(&scenario_with_sites(base, &own), None);
         let anyway = (!report.broken_anyway.is_empty())

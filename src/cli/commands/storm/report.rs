@@ -259,7 +259,10 @@ fn limits_of_search(base: &Base, report: &Report, controllers: &ControllerReport
         return vec!["No fault was tried.".to_owned()];
     }
     if !report.found.is_empty() {
-        return vec![format!("The search has stopped at this first finding, after {}.", coverage(report))];
+        return vec![format!(
+            "The search has stopped at this first counterexample, after {}.",
+            coverage(report)
+        )];
     }
     let mut lines = vec![format!(
         "After a fault, each controller gets {RECOVERY_TICKS} ticks before a state is expected."

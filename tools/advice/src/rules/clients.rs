@@ -59,7 +59,7 @@ fn retry(draft: &mut Draft) -> Option<Change> {
 
 pub(super) const QUICK_RETRY: Rule = Rule {
     name: "quick retries",
-    explanation: "Clients that wait for an unreachable task give up connecting after 250 ms, and retry three times, so that the answer is still in time.",
+    explanation: "Clients that wait for an unreachable task give up connecting after 250 ms, and retry three times, so that the response is still in time.",
     prevents: &[Failure::Gone, Failure::NoAddress, Failure::Unreachable, Failure::EntrySilent],
     is_for_clients: true,
     weight: 2,

@@ -12,7 +12,7 @@ pub(crate) const KIND: Kind = Kind {
     level: Level::Warning,
     topic: Topic::Data,
     meaning: &[
-        "an older version or a new major version gets the data of a service, and no [rule](../reference/scenario-format.md#data) says that it can read it",
+        "an older version or a new major version gets the data of a service, and no [rule](../reference/scenario-images.md#data) says that it can read it",
         "For declared data, also another image or a tag without a number",
         "A note for a smaller step of an image that declares its data, but has no such rule",
     ],

@@ -143,7 +143,7 @@ pub(super) fn decisive(report: &Plan) -> Vec<Block> {
     }
     let more = findings.split_off(MEMBERS_MAX.min(findings.len()));
     let introduction =
-        "The exit code is 1 for what the old version has too (`--fail-on new` does not count it):";
+        "The exit code is 1 for a problem that the old version has too (`--fail-on new` does not count it):";
     let mut decisive = vec![Block::Gap, Block::plain(introduction.to_owned())];
     decisive.extend(blocks(report, findings.into_iter(), Detail::Sentences));
     decisive.extend((!more.is_empty()).then(|| Block::plain(format!("Also: {}.", by_kind(&more)))));
