@@ -539,7 +539,6 @@ reason-client-in-overlay = The address of the users lies in the subnet of an ove
     .repair = Create that network anew, with a subnet that does not contain the addresses of the users.
 reason-no-service = The service { $service } did not exist.
     .label = no such service
-    .repair = Send requests to { $service } only while it exists, or correct its name.
 reason-unknown-name = { $client } could not resolve "{ $name }": no service on its networks had that name.
     .label = unknown name
     .others = Names that exist there: { $names }.
@@ -618,7 +617,6 @@ reason-gossip-lost = The gossip { $between } was lost, so nodes did not learn wh
     .label = gossip lost
 reason-link-cut = The network { $between } was cut, so requests did not reach the tasks of { $service } on the other side.
     .label = network cut
-    .repair = Repair the network { $between }.
 reason-link-lossy = The network { $between } lost packets of requests to { $service }.
     .label = packet loss
 reason-link-slow = The network { $between } delayed the requests to { $service }.
@@ -675,13 +673,10 @@ reason-overloaded = { $serving ->
     .repair = Raise the capacity of { $service }, or reduce the load on it.
 reason-slow-program = { $service } took so long to answer that the client timed out.
     .label = slow program
-    .repair = Make { $service } answer sooner, or let its clients wait longer.
 reason-hang = The program of { $tasks } hung: it accepted connections, but did not answer.
     .label = program hung
-    .repair = Fix what makes { $service } hang. Swarm only notices it if a health check queries the program.
 reason-error-response = The program of { $tasks } answered with errors.
     .label = error response
-    .repair = Find the cause of the errors in the logs of { $service }.
 reason-call-limit = A request led to { $limit } calls, which is the limit of the simulator. Do services call each other in a cycle?
     .label = too many calls
     .repair = Break the cycle of calls between the services, or let them retry less.
@@ -1347,7 +1342,7 @@ repair-swarm-gone = no manager has the state of the swarm any more: restore /var
 repair-no-session = let the node reach a manager on port 2377
 repair-check-command = correct the command of the health check; in a list after `CMD`, the program and each argument are separate items
 repair-removed-network = after a removal, wait until `docker network inspect` no longer finds the network; a stack can also be deployed again without `stack rm`
-repair-missing-object = create it before this command, or correct its name; a stack puts its own name in front of what it creates
+repair-missing-object = create it before this command (a scenario can list it under `cluster.secrets` or `cluster.configs`), or correct its name; a stack puts its own name in front of what it creates
 repair-missing-network = create it with `--driver overlay` before this command, or correct its name; a stack puts its own name in front of what it creates
 repair-service-exists = change the existing service with `docker service update` (`--force` runs it again as it is), or choose another name
 repair-file-exists = give new content a new name, and switch the services to it; a secret or config cannot be replaced
@@ -1448,6 +1443,8 @@ repair-caveat-short-heartbeat = shorter interruptions then cost a node its tasks
 repair-caveat-repeats-work = this repeats the work that was already done
 repair-caveat-stop-first = each replica is then down while it is replaced
 repair-caveat-drain = a drain ignores `start-first`, and an update does not
+repair-caveat-quick-check = a program that is only slow for a few seconds is then replaced too
+repair-label-all = give every node that label, also those that run no tasks
 repair-caveat-new-network = the old network can only be removed once no service uses it
 repair-quorum-gap = run three or five managers in separate failure domains, and never take a majority down at once
 repair-gathered = set `--replicas-max-per-node`, or run `docker service update --force { $service }` after a node joins or returns
@@ -1684,6 +1681,7 @@ fix-leave-network = detach { $service } from the network { $network }
 fix-replace-constraint = change the constraint `{ $old }` of { $service } to `{ $new }`
 fix-remove-constraint = remove the constraint `{ $old }` from { $service }
 fix-add-constraint = give { $service } the constraint `{ $new }`
+fix-spread = spread the replicas of { $service } by the node label `{ $label }`
 fix-traefik-network = tell Traefik to reach { $service } on the network { $network }
 fix-traefik-port = tell Traefik to connect to port { $port } of { $service }
 fix-label = give { $service } the label { $label }
@@ -1728,6 +1726,7 @@ fix-promote = { $count ->
    *[other] promote { $nodes } to managers
     }
 fix-demote = demote { $nodes } while the swarm still has its quorum
+fix-wait = wait { $time } longer before each further step of this kind
 fix-activate = make { $node } active again
 fix-label-node = give { $node } the label { $label }
 fix-command = run `docker { $command }`
@@ -3245,7 +3244,7 @@ untested-fix-time = Check the time of the expectation.
 ## Ties
 
 tie-decided = A real swarm may differ
-tie-differs = where choices are equally good, Swarm takes any. With `{ $command }--ties seeded --set settings.tie_seed={ $seed }`, { $instead } ({ $count } of { $draws } such runs differ).
+tie-differs = where choices are equally good, Swarm takes any. With `{ $command }--seed { $seed }{ $ties }`, { $instead } ({ $count } of { $draws } such runs differ).
 tie-recorded = among equally good nodes, Swarm takes any. { $instead }. `{ $command }--ties seeded --seed N` shows other outcomes.
 tie-as-well = { $task } could as well be on { $other } instead of { $node }
 tie-no-node = no node
@@ -5121,6 +5120,7 @@ answer-dated = { $place ->
 answer-line = line { $line }
 answer-also = Also, { $costs }.
 answer-calm = no service was down, and no replica was lost.
+answer-never-any-down = no service was down.
 answer-calm-with-warnings = no service was down, but see the { $count ->
     [one] warning
    *[other] warnings
@@ -5768,6 +5768,7 @@ pitfall-job-not-repeated = { $service } is not repeated after it has finished: t
 pitfall-not-run-again = { $service } did not run again after { $event }: its finished task still counts as a replica, and Swarm only replaces a task whose settings have changed
 pitfall-job-run-again = { $service } ran again after { $event }: each deployment starts a job anew, even if it has not changed
     .repair = make the work of { $service } safe to repeat, or keep the job in a stack of its own
+pitfall-mixed-release = after { $event }, { $service } is back on its old version, while { $others } keeps the new one: Swarm rolls back each service by itself
 pitfall-nodes-skipped = { $service } has not run on { $nodes }, which { $count ->
     [one] is
    *[other] are
@@ -5849,3 +5850,185 @@ site-label-failed = failed requests ({ $cause })
 site-label-late = late answers
 site-services-alone = This table and the incidents count each service alone, without what it needs and without missing data.
 site-and = and
+
+## Exposure: the replicas that a trigger took, and where they were
+
+exposure-only = the only replica of { $service }
+exposure-all = { $wanted ->
+    [2] both replicas of { $service }
+   *[other] all { $wanted } replicas of { $service }
+  }
+exposure-some = { $taken } of the { $wanted } replicas of { $service }
+exposure-hosts = on { $hosts }
+exposure-zone = in zone { $zone }
+exposure-label = on nodes with the label { $label }
+exposure-placed = { $place ->
+    [0] { $replicas }
+   *[other] { $replicas }, { $place }
+  }
+exposure-fault = the fault took { $replicas }
+exposure-drain = the drain stopped { $replicas }
+exposure-update = the update had stopped { $replicas } before a new task served
+exposure-rollback = the rollback had stopped { $replicas } before a new task served
+exposure-node-loss = the managers gave up { $replicas }
+exposure-earlier = { $count ->
+    [one] another replica was
+   *[other] { $count } other replicas were
+  } still missing{ $event ->
+    [0] { "" }
+   *[other] { " " }after { $event }
+  }
+exposure-earlier-took = { $time ->
+    [0] { $clause }
+   *[other] { $clause }; that replacement took { $time }
+  }
+exposure-duration = the outage of { $service } consisted of { $parts }
+
+## Failed expectations about placement and counts
+
+placed-still-counted = docker still counts { $tasks } on { $nodes } as running
+placed-cannot-report = a node that is Down cannot report that its tasks have ended, so `docker service ls` counts them until the node returns or is removed
+placed-no-label = no label
+placed-spread = { $label ->
+    [0] at { $at }, the tasks of { $service } by node were { $counts }
+   *[other] at { $at }, the tasks of { $service } by { $label } were { $counts }
+  }
+placed-scaled-down = scaling down always removes a task from the node that has the most{ $has_preference ->
+    [0] { "" }
+   *[other] , and ignores placement preferences
+  }; the removed tasks of { $service } by node were { $counts }
+placed-on = at { $at }, the scheduler placed { $task } on { $node }
+placed-unknown-node = it did not know { $node } at that time
+placed-ruled-out = { $detail ->
+    [0] { $node } was ruled out
+   *[other] { $node } was ruled out: { $detail }
+  }
+placed-counted = it counted these tasks: { $first }, and { $second }
+placed-counted-one = it counted these tasks: { $first }
+placed-unlabelled = { $node } lacks the label { $label }, and a preference gives such nodes an equal share as a group of their own
+placed-tie = that is a tie, which a real swarm may decide either way
+placed-counts = { $branches ->
+    [0] { $node } had { $own } of the service and { $all } in all
+   *[other] { $node } had { $own } of the service and { $all } in all ({ $branches })
+  }
+placed-unusable-branch = { $value ->
+    [0] the nodes without the label { $label } ({ $nodes }) form a group of their own
+   *[other] the nodes with { $label }={ $value } ({ $nodes }) form a group
+  } that could take no task, and the scheduler deals out the share of such a group again with outdated counts
+
+## The result of a tried fix. `.none`: no such harm is left. `.same`: as much as without the fix. `.new`: none without it
+
+tried-but = { $drawback ->
+    [0] { $line }
+   *[other] { $line }, but { $drawback }
+  }
+tried-whole-run = in the whole run, { $line }
+tried-at-worst = { $clause } (at worst { $worst } with { $seeds ->
+    [one] one other seed
+   *[other] { $seeds } other seeds
+  })
+tried-not-always = { $clause } (not with every seed)
+tried-data =
+    .none = { $services } keeps its data
+    .same = the data of { $services } is still harmed
+    .other = the data of { $services } is harmed in { $after } cases instead of { $before }
+    .new = the data of { $services } is harmed
+tried-unrecovered =
+    .none = { $services } runs as specified at the end
+    .same = { $services } still does not run as specified at the end
+    .new = { $services } does not run as specified at the end
+tried-nodes =
+    .none = all nodes are in the swarm at the end
+    .same = nodes still stay out of the swarm
+    .new = nodes stay out of the swarm
+tried-no-quorum-ns =
+    .none = the managers keep their quorum
+    .same = the quorum is still lost for { $after }
+    .other = the quorum is lost for { $after } instead of { $before }
+    .new = the quorum is lost for { $after }
+tried-ran-twice-ns =
+    .none = no replica of { $services } runs twice
+    .same = a replica of { $services } still runs twice for { $after }
+    .other = a replica of { $services } runs twice for { $after } instead of { $before }
+    .new = a replica of { $services } runs twice for { $after }
+tried-anomaly =
+    .none = this does not happen to { $services }
+    .same = { $services } still has the finding `{ $kind }`
+    .other = { $services } has { $after } instead of { $before } cases of `{ $kind }`
+    .new = { $services } gets the finding `{ $kind }`
+tried-downtime-ns =
+    .none = { $services } is never down
+    .same = { $services } is still down for { $after }
+    .other = { $services } is down for { $after } instead of { $before }
+    .new = { $services } is down for { $after }
+tried-failed-or-late =
+    .none = all requests to { $services } are answered in time
+    .same = as many requests to { $services } fail or are late
+    .other = { $after } instead of { $before } requests to { $services } fail or are late
+    .new = requests to { $services } fail or are late ({ $after })
+tried-failed =
+    .none = no request to { $services } fails
+    .same = as many requests to { $services } fail
+    .other = { $after } instead of { $before } requests to { $services } fail
+    .new = requests to { $services } fail ({ $after })
+tried-latency-p99-ns =
+    .none = no request to { $services } is answered
+    .same = the p99 latency of { $services } is still { $after }
+    .other = the p99 latency of { $services } is { $after } instead of { $before }
+    .new = the p99 latency of { $services } is { $after }
+tried-failed-commands =
+    .none = no docker command fails
+    .same = as many docker commands fail
+    .other = { $after } instead of { $before } docker commands fail
+    .new = a docker command fails
+tried-failed-updates =
+    .none = the update of { $services } completes
+    .same = the update of { $services } still fails
+    .other = { $after } instead of { $before } updates of { $services } fail
+    .new = an update of { $services } fails
+tried-task-failures =
+    .none = no task of { $services } fails
+    .same = tasks of { $services } still fail
+    .new = tasks of { $services } fail
+tried-needless-restarts =
+    .none = { $services } keeps its tasks
+    .same = running tasks of { $services } are still replaced
+    .other = running tasks of { $services } are replaced { $after } instead of { $before } times
+    .new = running tasks of { $services } are replaced
+tried-missing-replicas-ns =
+    .none = { $services } keeps all its replicas
+    .same = { $services } still lacks replicas for { $after }
+    .other = { $services } lacks replicas for { $after } instead of { $before }
+    .new = { $services } lacks replicas for { $after }
+tried-failed-expectation =
+    .none = the expectation in line { $line } holds
+    .same = the expectation in line { $line } still fails
+    .new = the expectation in line { $line } fails
+
+## The figures of a run with other seeds. `.never`: no seed has this harm. `.zeros`: some do not
+
+range-line = With { $count ->
+    [one] one other seed
+   *[other] { $count } other seeds
+  }: { $ranges }.
+range-between = { $least } to { $most }
+range-failed = { $range } failed requests
+    .never = no failed request
+    .zeros = { $clause } (none with { $count } of them)
+range-downtime-ns = { $service } down for { $range }
+    .never = { $service } never down
+    .zeros = { $clause } (never with { $count } of them)
+range-missing-replicas-ns = { $service } short of replicas for { $range }
+    .never = { $service } never short of replicas
+    .zeros = { $clause } (never with { $count } of them)
+range-no-quorum-ns = no quorum for { $range }
+    .never = the quorum never lost
+    .zeros = { $clause } (kept with { $count } of them)
+
+## The timeline in the terminal
+
+timeline-legend = - well   ~ impaired   # out
+timeline-leader = leader
+timeline-no-leader = election
+timeline-no-quorum = no quorum
+timeline-requests = { $service } requests

@@ -224,7 +224,6 @@ reason-client-in-overlay = 사용자의 주소가 `ingress` 같은 오버레이 
     .repair = 그 네트워크를 사용자의 주소와 겹치지 않는 서브넷으로 새로 만드세요.
 reason-no-service = { $service } 서비스가 존재하지 않았습니다.
     .label = 서비스 없음
-    .repair = { $service } 서비스가 있을 때만 요청을 보내거나 서비스 이름을 바로잡으세요.
 reason-unknown-name = { $client } 서비스가 "{ $name }" 이름을 조회하지 못했습니다. 연결된 네트워크에 그 이름의 서비스가 없었습니다.
     .label = 알 수 없는 이름
     .others = 그 네트워크에 있는 이름: { $names }.
@@ -300,7 +299,6 @@ reason-gossip-lost = { $between }의 가십이 유실되어 노드가 다른 노
     .label = 가십 유실
 reason-link-cut = { $between }의 네트워크가 끊겨서 요청이 반대편에 있는 { $service } 서비스의 태스크에 닿지 못했습니다.
     .label = 네트워크 단절
-    .repair = { $between }의 네트워크를 복구하세요.
 reason-link-lossy = { $between }의 네트워크에서 { $service } 서비스로 가는 요청의 패킷이 유실되었습니다.
     .label = 패킷 유실
 reason-link-slow = { $between }의 네트워크가 느려서 { $service } 서비스로 가는 요청이 지연되었습니다.
@@ -341,13 +339,10 @@ reason-overloaded = { $serving ->
     .repair = { $service } 서비스의 처리 용량을 늘리거나 부하를 줄이세요.
 reason-slow-program = { $service } 서비스의 응답이 너무 느려서 클라이언트의 제한 시간이 지났습니다.
     .label = 느린 프로그램
-    .repair = { $service } 서비스가 더 빨리 응답하게 하거나 클라이언트가 더 오래 기다리게 하세요.
 reason-hang = { $tasks } 태스크의 프로그램이 멈춰서 연결은 받았지만 응답하지 않았습니다.
     .label = 프로그램 멈춤
-    .repair = { $service } 서비스가 멈추는 원인을 고치세요. 헬스 체크가 프로그램에 질의해야만 Swarm이 멈춤을 알아챕니다.
 reason-error-response = { $tasks } 태스크의 프로그램이 오류로 응답했습니다.
     .label = 오류 응답
-    .repair = { $service } 서비스의 로그에서 오류의 원인을 찾으세요.
 reason-call-limit = 요청 하나가 시뮬레이터의 한도인 호출 { $limit }회에 이르렀습니다. 서비스가 서로 순환 호출하고 있지 않은지 확인하세요.
     .label = 호출이 너무 많음
     .repair = 서비스 사이의 순환 호출을 끊거나 재시도를 줄이세요.
@@ -842,7 +837,7 @@ repair-swarm-gone = 스웜 상태를 가진 매니저가 없습니다. 백업에
 repair-no-session = 노드가 2377 포트로 매니저에 연결할 수 있게 하세요
 repair-check-command = 헬스 체크 명령을 고치세요. `CMD` 뒤의 목록에서는 프로그램과 각 인자를 별도 항목으로 적어야 합니다
 repair-removed-network = 삭제한 뒤에는 `docker network inspect` 명령에 네트워크가 보이지 않을 때까지 기다리세요. 스택은 `stack rm` 명령 없이 다시 배포할 수도 있습니다
-repair-missing-object = 이 명령보다 먼저 만들거나 이름을 바로잡으세요. 스택은 자신이 만드는 객체의 이름 앞에 스택 이름을 붙입니다
+repair-missing-object = 이 명령보다 먼저 만들거나(시나리오에서는 `cluster.secrets` 또는 `cluster.configs`) 이름을 바로잡으세요. 스택은 자신이 만드는 객체의 이름 앞에 스택 이름을 붙입니다
 repair-missing-network = 이 명령보다 먼저 `--driver overlay` 옵션으로 만들거나 이름을 바로잡으세요. 스택은 자신이 만드는 객체의 이름 앞에 스택 이름을 붙입니다
 repair-service-exists = 기존 서비스를 `docker service update` 명령으로 바꾸거나(`--force` 옵션은 그대로 다시 실행함) 다른 이름을 쓰세요
 repair-file-exists = 새 내용에는 새 이름을 주고 서비스가 그것을 쓰게 하세요. 시크릿과 컨피그는 교체할 수 없습니다
@@ -943,6 +938,8 @@ repair-caveat-short-heartbeat = 대신 더 짧은 단절에도 노드의 태스�
 repair-caveat-repeats-work = 이미 끝난 작업도 반복됨
 repair-caveat-stop-first = 대신 각 레플리카는 교체되는 동안 중단됨
 repair-caveat-drain = 드레인은 업데이트와 달리 `start-first` 설정을 무시함
+repair-caveat-quick-check = 대신 몇 초 동안만 느려진 프로그램도 교체됨
+repair-label-all = 태스크를 실행하지 않는 노드까지 모든 노드에 그 레이블을 붙이세요
 repair-caveat-new-network = 이전 네트워크는 사용하는 서비스가 없어야 삭제할 수 있음
 repair-quorum-gap = 매니저 3개나 5개를 서로 다른 장애 도메인에 두고 과반수를 동시에 내리지 마세요
 repair-gathered = `--replicas-max-per-node` 옵션을 설정하거나, 노드가 참여하거나 돌아온 뒤 `docker service update --force { $service }` 명령을 실행하세요
@@ -1119,6 +1116,7 @@ fix-leave-network = { $service } 서비스를 { $network } 네트워크에서 �
 fix-replace-constraint = { $service } 서비스의 `{ $old }` 제약 조건을 `{ $new }` 조건으로 바꾸
 fix-remove-constraint = { $service } 서비스에서 `{ $old }` 제약 조건을 제거하
 fix-add-constraint = { $service } 서비스에 `{ $new }` 제약 조건을 추가하
+fix-spread = { $service } 서비스의 레플리카를 `{ $label }` 노드 레이블별로 분산하
 fix-traefik-network = Traefik이 { $network } 네트워크로 { $service } 서비스에 접속하게 하
 fix-traefik-port = Traefik이 { $service } 서비스의 { $port }번 포트로 접속하게 하
 fix-label = { $service } 서비스에 { $label } 레이블을 붙이
@@ -1153,6 +1151,7 @@ fix-allow-esp = 노드 사이에 ESP(IP 프로토콜 50) 트래픽을 허용하
 fix-subnet = { $network } 네트워크를 { $subnet } 서브넷으로 생성하
 fix-promote = { $nodes } 노드를 매니저로 승격하
 fix-demote = 쿼럼이 남아 있을 때 { $nodes } 노드를 워커로 강등하
+fix-wait = 같은 종류의 다음 단계마다 { $time } 더 기다리
 fix-activate = { $node } 노드를 다시 Active 상태로 바꾸
 fix-label-node = { $node } 노드에 { $label } 레이블을 붙이
 fix-command = `docker { $command }` 명령을 실행하
@@ -2375,7 +2374,7 @@ rank-classic = 독립형 Swarm의 전략에서 1순위임
 ## Ties
 
 tie-decided = 실제 스웜에서는 결과가 다를 수 있음
-tie-differs = 똑같이 좋은 선택지가 여럿이면 스웜은 아무것이나 고름. 추가 실행 { $draws }번 중 { $count }번은 그 때문에 결과가 달라짐. `{ $command }--ties seeded --set settings.tie_seed={ $seed }` 옵션을 주면 { $instead }.
+tie-differs = 똑같이 좋은 선택지가 여럿이면 스웜은 아무것이나 고름. 추가 실행 { $draws }번 중 { $count }번은 그 때문에 결과가 달라짐. `{ $command }--seed { $seed }{ $ties }` 옵션을 주면 { $instead }.
 tie-recorded = 똑같이 좋은 노드가 여럿이면 스웜은 아무것이나 고름. { $instead }. `{ $command }--ties seeded --seed N` 옵션으로 다른 결과를 볼 수 있음.
 tie-as-well = { $task } 태스크는 { $node } 대신 { $other }에 배치될 수도 있었음
 tie-no-node = 미배치 상태
@@ -4831,6 +4830,7 @@ answer-dated = { $place ->
 answer-line = { $line }행
 answer-also = 그 밖에 { $costs }.
 answer-calm = 중단된 서비스도, 잃은 레플리카도 없음.
+answer-never-any-down = 중단된 서비스 없음.
 answer-calm-with-warnings = 중단된 서비스는 없으나 경고 { $count }건이 있음.
 answer-still-marked-down = 실행이 끝날 때 { $names } 노드가 Down 상태임{ $engines_run ->
     [0] {"."}
@@ -5382,6 +5382,7 @@ pitfall-job-not-repeated = { $service } 잡은 끝난 뒤 반복되지 않음: �
 pitfall-not-run-again = { $event } 뒤에도 { $service } 서비스는 다시 실행되지 않음: 끝난 태스크가 여전히 레플리카로 계산되고, Swarm은 설정이 바뀐 태스크만 교체함
 pitfall-job-run-again = { $event } 뒤 { $service } 잡이 다시 실행됨: 바뀐 것이 없어도 배포할 때마다 잡이 새로 시작됨
     .repair = { $service } 잡의 작업을 반복해도 안전하게 만들거나 잡을 별도 스택에 두세요
+pitfall-mixed-release = { $event } 뒤 { $service } 서비스는 이전 버전으로 돌아갔으나 { $others } 서비스는 새 버전에 머묾: 스웜은 서비스마다 따로 롤백함
 pitfall-nodes-skipped = { $service } 잡이 다운되거나 드레인된 노드 { $count }개({ $nodes })에서 실행되지 않음{ $has_waiting_client ->
     [0] {""}
    *[other] {"."} docker 명령은 아직 그 실행을 기다림
@@ -5460,3 +5461,173 @@ site-label-failed = 실패한 요청({ $cause })
 site-label-late = 늦은 응답
 site-services-alone = 이 표와 인시던트는 필요한 다른 서비스와 사라진 데이터를 빼고 각 서비스만 따로 셉니다.
 site-and = 및
+
+## Exposure: the replicas that a trigger took, and where they were
+
+exposure-only = { $service } 서비스의 유일한 레플리카
+exposure-all = { $service } 서비스의 레플리카 { $wanted }개 전부
+exposure-some = { $service } 서비스의 레플리카 { $wanted }개 중 { $taken }개
+exposure-hosts = { $hosts } 노드에 있던
+exposure-zone = { $zone } 존에 있던
+exposure-label = { $label } 레이블이 붙은 노드에 있던
+exposure-placed = { $place ->
+    [0] { $replicas }
+   *[other] { $place } { $replicas }
+  }
+exposure-fault = 장애로 { $replicas }를 잃음
+exposure-drain = 드레인이 { $replicas }를 중지함
+exposure-update = 새 태스크가 요청을 처리하기 전에 업데이트가 { $replicas }를 중지함
+exposure-rollback = 새 태스크가 요청을 처리하기 전에 롤백이 { $replicas }를 중지함
+exposure-node-loss = 매니저가 { $replicas }를 포기함
+exposure-earlier = { $event ->
+    [0] 다른 레플리카 { $count }개가 아직 복구되지 않은 상태였음
+   *[other] { $event } 뒤로 다른 레플리카 { $count }개가 아직 복구되지 않은 상태였음
+  }
+exposure-earlier-took = { $time ->
+    [0] { $clause }
+   *[other] { $clause }(그 교체에 { $time } 걸림)
+  }
+exposure-duration = { $service } 서비스의 중단 시간 내역: { $parts }
+
+## Failed expectations about placement and counts
+
+placed-still-counted = docker가 { $nodes } 노드의 { $tasks } 태스크를 여전히 실행 중으로 셈
+placed-cannot-report = Down 상태인 노드는 태스크가 끝났음을 보고할 수 없으므로 노드가 돌아오거나 제거될 때까지 `docker service ls` 명령이 그 태스크를 셈
+placed-no-label = 레이블 없음
+placed-spread = { $label ->
+    [0] { $at } 시점에 { $service } 서비스의 노드별 태스크 수는 { $counts }
+   *[other] { $at } 시점에 { $service } 서비스의 { $label } 레이블별 태스크 수는 { $counts }
+  }
+placed-scaled-down = { $has_preference ->
+    [0] { $service } 서비스를 축소하면서 태스크가 가장 많은 노드에서 태스크를 제거함({ $counts })
+   *[other] { $service } 서비스를 축소하면서 배치 선호와 상관없이 태스크가 가장 많은 노드에서 태스크를 제거함({ $counts })
+  }
+placed-on = { $at } 시점에 스케줄러가 { $task } 태스크를 { $node } 노드에 배치함
+placed-unknown-node = 그때 스케줄러는 { $node } 노드를 알지 못했음
+placed-ruled-out = { $detail ->
+    [0] { $node } 노드는 제외됨
+   *[other] { $node } 노드는 제외됨: { $detail }
+  }
+placed-counted = 스케줄러가 센 태스크: { $first }, { $second }
+placed-counted-one = 스케줄러가 센 태스크: { $first }
+placed-unlabelled = { $node } 노드에는 { $label } 레이블이 없는데, 배치 선호는 그런 노드도 따로 한 그룹으로 보고 같은 몫을 줌
+placed-tie = 동점이므로 실제 스웜은 다르게 고를 수도 있음
+placed-counts = { $branches ->
+    [0] { $node } 노드에 이 서비스 { $own }개와 전체 { $all }개
+   *[other] { $node } 노드에 이 서비스 { $own }개와 전체 { $all }개({ $branches })
+  }
+placed-unusable-branch = { $value ->
+    [0] { $label } 레이블이 없는 노드({ $nodes })는 따로 한 그룹이 되는데
+   *[other] { $label }={ $value } 레이블이 붙은 노드({ $nodes })가 한 그룹이 되는데
+  } 이 그룹은 태스크를 받을 수 없었고, 스케줄러는 그런 그룹의 몫을 갱신되지 않은 개수로 다시 나눔
+
+## The result of a tried fix. `.none`: no such harm is left. `.same`: as much as without the fix. `.new`: none without it
+
+tried-but = { $drawback ->
+    [0] { $line }
+   *[other] { $line }. 단, { $drawback }
+  }
+tried-whole-run = 실행 전체에서 { $line }
+tried-at-worst = { $clause }(다른 시드 { $seeds }개에서는 최대 { $worst })
+tried-not-always = { $clause }(모든 시드에서 그렇지는 않음)
+tried-data =
+    .none = { $services } 서비스의 데이터가 유지됨
+    .same = { $services } 서비스의 데이터가 여전히 손상됨
+    .other = { $services } 서비스의 데이터 손상 { $before }건 → { $after }건
+    .new = { $services } 서비스의 데이터가 손상됨
+tried-unrecovered =
+    .none = 종료 시점에 { $services } 서비스가 명세대로 실행됨
+    .same = 종료 시점에 { $services } 서비스가 여전히 명세대로 실행되지 않음
+    .new = 종료 시점에 { $services } 서비스가 명세대로 실행되지 않음
+tried-nodes =
+    .none = 종료 시점에 모든 노드가 스웜에 있음
+    .same = 여전히 스웜에 돌아오지 못한 노드가 있음
+    .new = 스웜에 돌아오지 못한 노드가 있음
+tried-no-quorum-ns =
+    .none = 매니저가 쿼럼을 유지함
+    .same = 여전히 { $after } 동안 쿼럼이 없음
+    .other = 쿼럼이 없는 시간 { $before } → { $after }
+    .new = { $after } 동안 쿼럼이 없음
+tried-ran-twice-ns =
+    .none = { $services } 서비스의 레플리카가 중복 실행되지 않음
+    .same = { $services } 서비스의 레플리카가 여전히 { $after } 동안 중복 실행됨
+    .other = { $services } 서비스의 중복 실행 시간 { $before } → { $after }
+    .new = { $services } 서비스의 레플리카가 { $after } 동안 중복 실행됨
+tried-anomaly =
+    .none = { $services } 서비스에 이 일이 일어나지 않음
+    .same = { $services } 서비스에 `{ $kind }` 문제가 여전히 있음
+    .other = { $services } 서비스의 `{ $kind }` 문제 { $before }건 → { $after }건
+    .new = { $services } 서비스에 `{ $kind }` 문제가 생김
+tried-downtime-ns =
+    .none = { $services } 서비스가 중단되지 않음
+    .same = { $services } 서비스가 여전히 { $after } 동안 중단됨
+    .other = { $services } 서비스의 중단 시간 { $before } → { $after }
+    .new = { $services } 서비스가 { $after } 동안 중단됨
+tried-failed-or-late =
+    .none = { $services } 서비스로 보낸 요청이 모두 제때 응답을 받음
+    .same = { $services } 서비스로 보낸 요청이 그대로 실패하거나 지연됨
+    .other = { $services } 서비스의 실패 또는 지연 { $before }건 → { $after }건
+    .new = { $services } 서비스의 요청 { $after }건이 실패하거나 지연됨
+tried-failed =
+    .none = { $services } 서비스로 보낸 요청이 실패하지 않음
+    .same = { $services } 서비스로 보낸 요청이 그대로 실패함
+    .other = { $services } 서비스의 실패한 요청 { $before }건 → { $after }건
+    .new = { $services } 서비스의 요청 { $after }건이 실패함
+tried-latency-p99-ns =
+    .none = { $services } 서비스로 보낸 요청이 응답을 받지 못함
+    .same = { $services } 서비스의 p99 지연 시간이 여전히 { $after }
+    .other = { $services } 서비스의 p99 지연 시간 { $before } → { $after }
+    .new = { $services } 서비스의 p99 지연 시간이 { $after }
+tried-failed-commands =
+    .none = 실패하는 docker 명령이 없음
+    .same = docker 명령이 그대로 실패함
+    .other = 실패한 docker 명령 { $before }개 → { $after }개
+    .new = 실패하는 docker 명령이 생김
+tried-failed-updates =
+    .none = { $services } 서비스의 업데이트가 완료됨
+    .same = { $services } 서비스의 업데이트가 여전히 실패함
+    .other = { $services } 서비스의 실패한 업데이트 { $before }건 → { $after }건
+    .new = { $services } 서비스의 업데이트가 실패함
+tried-task-failures =
+    .none = { $services } 서비스의 태스크가 실패하지 않음
+    .same = { $services } 서비스의 태스크가 여전히 실패함
+    .new = { $services } 서비스의 태스크가 실패함
+tried-needless-restarts =
+    .none = { $services } 서비스의 태스크가 유지됨
+    .same = { $services } 서비스의 실행 중인 태스크가 여전히 교체됨
+    .other = { $services } 서비스의 불필요한 교체 { $before }번 → { $after }번
+    .new = { $services } 서비스의 실행 중인 태스크가 교체됨
+tried-missing-replicas-ns =
+    .none = { $services } 서비스의 레플리카가 모두 유지됨
+    .same = { $services } 서비스의 레플리카가 여전히 { $after } 동안 부족함
+    .other = { $services } 서비스의 레플리카가 부족한 시간 { $before } → { $after }
+    .new = { $services } 서비스의 레플리카가 { $after } 동안 부족함
+tried-failed-expectation =
+    .none = { $line }행의 기대 조건이 충족됨
+    .same = { $line }행의 기대 조건이 여전히 충족되지 않음
+    .new = { $line }행의 기대 조건이 충족되지 않음
+
+## The figures of a run with other seeds. `.never`: no seed has this harm. `.zeros`: some do not
+
+range-line = 다른 시드 { $count }개의 결과: { $ranges }.
+range-between = { $least }~{ $most }
+range-failed = 실패한 요청 { $range }건
+    .never = 실패한 요청 없음
+    .zeros = { $clause }(그중 { $count }개에서는 없음)
+range-downtime-ns = { $service } 서비스 중단 { $range }
+    .never = { $service } 서비스 중단 없음
+    .zeros = { $clause }(그중 { $count }개에서는 없음)
+range-missing-replicas-ns = { $service } 서비스의 레플리카 부족 { $range }
+    .never = { $service } 서비스의 레플리카 부족 없음
+    .zeros = { $clause }(그중 { $count }개에서는 없음)
+range-no-quorum-ns = 쿼럼 상실 { $range }
+    .never = 쿼럼 상실 없음
+    .zeros = { $clause }(그중 { $count }개에서는 없음)
+
+## The timeline in the terminal
+
+timeline-legend = - 정상   ~ 저하   # 중단
+timeline-leader = 리더
+timeline-no-leader = 선거
+timeline-no-quorum = 쿼럼 없음
+timeline-requests = { $service } 요청

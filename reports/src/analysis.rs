@@ -52,6 +52,7 @@ pub(crate) mod proxy_notices;
 pub(crate) mod raft;
 pub(crate) mod reachability;
 pub(crate) mod recoveries;
+pub mod remedy;
 pub mod repairs;
 pub(crate) mod repeated_calls;
 pub(crate) mod request_reasons;

@@ -29,6 +29,7 @@ pub(crate) mod services;
 pub mod shell;
 pub mod sites;
 pub(crate) mod summary_json;
+pub mod timeline;
 pub(crate) mod trace;
 pub mod traffic;
 pub mod untested;

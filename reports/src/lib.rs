@@ -18,15 +18,13 @@ pub use analysis::run::{ExpectationResult, ExpectationStatus, PlacementExplanati
 #[cfg(feature = "charts")]
 pub use formats::charts::{CHARTS, ChartKind, CostChart, CostCurve, CostPanel};
 pub use formats::csv::{metrics_csv, write_metrics_csv};
-pub use formats::json::{run_json, run_json_value, run_json_with};
+pub use formats::json::run_json;
 pub use formats::metrics_json::{metrics_json, write_metrics_json};
 pub use formats::open_metrics::{open_metrics, write_open_metrics};
 pub use formats::page::{PageView, page_json, page_json_in, page_json_value};
 pub use formats::perfetto::perfetto_json;
-pub use formats::report::{
-    expectation_lines, expectation_lines_in, metrics_table, report, report_in, report_with,
-    report_with_caveat,
-};
+pub use formats::report::{expectation_lines, expectation_lines_in, metrics_table, report, report_in};
+pub use formats::timeline::Timeline;
 pub use formats::trace::{trace_header, trace_line};
 pub use formats::{document, palette, phrases, shell};
 pub use wording::locale;
@@ -35,8 +33,8 @@ pub use wording::text::{Text, Tone};
 pub use wording::why::{Answer, UnknownSubject, why, why_in};
 pub use {
     analysis::check_commands::hosts_of_check,
-    analysis::losses::{LossCounts, Remedy},
     analysis::mounts::WritableMount,
+    analysis::remedy::Remedy,
     formats::csv::csv_cell,
     wording::plural::{counted, plural},
     wording::proxy_words::{proxy_sentence, why_proxy_exits},

@@ -60,6 +60,7 @@ pub use expect::{
 };
 pub use explain::NoSuchTask;
 pub use parse::{BYTES_MAX, is_stack_file, keys, text_of};
+pub use resolve::selected;
 pub use scenario::{Scenario, ScenarioOptions, mark_generated};
 pub use schema::json_schema;
 pub use stacks::limits;

@@ -9,8 +9,8 @@ use sim_core::model::{ServiceSpec, Setup};
 use sim_core::{Keep, Simulation};
 use stacks::Client;
 
+pub(crate) use self::scripts::played_with;
 use self::scripts::resolve_and_play;
-pub(crate) use self::scripts::{aim_again, played_with};
 use crate::fault_plan::FaultPlan;
 use crate::generated;
 use crate::known_images::{self, ImagesFile};

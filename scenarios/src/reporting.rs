@@ -1,14 +1,24 @@
 //! What reports need to know about a scenario and its run.
 use reports::analysis::answer::{AnswerInput, Claim, ClaimSubject};
+use reports::analysis::run::TimeUnit;
 use reports::analysis::sites::SiteList;
 use reports::{ExpectationResult, ExpectationStatus, Run, ScenarioInfo};
 use sim_core::kernel::SimTime;
+use sim_core::model::Explanation;
 
-use crate::expect::{Expectation, ExpectationSubject, When};
+use crate::budget::work;
+use crate::expect::{Expectation, ExpectationSubject, NodeCondition, ServiceCondition, TaskCondition, When};
+use crate::expect::{Replica, TaskName};
+use crate::runner::further::{self, Purpose};
 use crate::runner::{Judgement, RunOutcome, Verdict};
 use crate::scenario::Scenario;
 pub use crate::scenario::describe;
+use crate::source_map::SourceMap;
 pub use crate::source_map::places;
+use sim_core::model::Setup;
+
+/// A decision has a row for each node. The decisions of a run are only recorded if they have at most so many.
+const DECISION_ROWS_MAX: usize = 200_000;
 
 /// A finished run as the input of reports. `info` comes from [`describe`], and `expectations` from [`expectations`].
 #[must_use]
@@ -41,25 +51,58 @@ pub fn expectations(outcome: &RunOutcome) -> Vec<ExpectationResult> {
 /// What the answer of a run needs to know about its scenario.
 #[must_use]
 pub fn answer_input(scenario: &Scenario, outcome: &RunOutcome) -> AnswerInput {
-    let mut input = AnswerInput { places: places(scenario, outcome), ..AnswerInput::default() };
+    let mut input = AnswerInput {
+        places: places(scenario, outcome),
+        time_unit: time_unit(scenario),
+        ..AnswerInput::default()
+    };
     for (expectation, judgement) in scenario.expectations.iter().zip(&outcome.judgements) {
         if let ExpectationSubject::Command { commands, .. } = &expectation.subject {
             input.checked_commands.extend(commands.iter().copied());
         }
         if judgement.verdict == Verdict::Failed {
-            let mut claim = claim(expectation, outcome.recording.ended);
+            let mut claim = claim(expectation, &scenario.setup, outcome.recording.ended);
             let mut sites = SiteList::of(&scenario.setup).into_iter().flat_map(|list| &list.sites);
             if let Some(site) = sites.find(|site| Some(site.name.as_str()) == expectation.site.as_deref()) {
                 claim.subject = ClaimSubject::Site(site.clone());
             }
+            // A placement is explained as it was when the expectation failed.
+            if let (ClaimSubject::Placement { .. }, Some(time)) = (&claim.subject, judgement.failed_at) {
+                claim.period = time..=time;
+            }
             input.failed_claims.push(claim);
         }
+    }
+
+    if input.failed_claims.iter().any(|claim| matches!(claim.subject, ClaimSubject::Placement { .. })) {
+        input.decisions = decisions(scenario, outcome);
     }
     input
 }
 
+/// What the scheduler has decided in a run. It records that only on request, so this takes a further run. Empty if that is too large.
+fn decisions(scenario: &Scenario, outcome: &RunOutcome) -> Vec<Explanation> {
+    let (census, work) = (&outcome.recording.census, work(&outcome.simulation));
+    let rows = census.tasks().count() * scenario.setup.hosts.len();
+    if rows > DECISION_ROWS_MAX || Purpose::Causes.runs(work) == 0 || !scenario.controllers.is_empty() {
+        return Vec::new();
+    }
+    further::decisions(scenario, census.services().map(|(_, service)| service.name.clone()), work)
+}
+
+/// The largest unit in the times of the timeline.
+pub(crate) fn time_unit(scenario: &Scenario) -> TimeUnit {
+    let unit = |time: &str| match (time.contains(['d', 'h']), time.replace("ms", "").contains('m')) {
+        _ if time.contains('$') => TimeUnit::Seconds,
+        (true, _) => TimeUnit::Hours,
+        (false, true) => TimeUnit::Minutes,
+        (false, false) => TimeUnit::Seconds,
+    };
+    SourceMap::of(scenario).written_times().map(unit).max().unwrap_or_default()
+}
+
 /// The subject of an expectation and the time that it judges, in a run that has `ended`.
-fn claim(expectation: &Expectation, ended: SimTime) -> Claim {
+fn claim(expectation: &Expectation, setup: &Setup, ended: SimTime) -> Claim {
     let (first, last) = match expectation.when {
         When::At(time) | When::By(time) => (time, time),
         When::AtEnd => (ended, ended),
@@ -74,8 +117,26 @@ fn claim(expectation: &Expectation, ended: SimTime) -> Claim {
     let period = if is_cumulative { SimTime::ZERO..=last } else { first..=last };
     let (subject, period) = match &expectation.subject {
         ExpectationSubject::Service { name, .. } => (ClaimSubject::Service(name.clone()), period),
-        ExpectationSubject::Task { task, .. } => (ClaimSubject::Service(task.service.clone()), period),
-        ExpectationSubject::Node { host, .. } => (ClaimSubject::Host(*host), period),
+        ExpectationSubject::Task { task, conditions } => match &conditions[..] {
+            [TaskCondition::Node(hosts)] => (
+                ClaimSubject::Placement {
+                    hosts: hosts.clone(),
+                    task: Some(task_name(task, setup)),
+                    tasks_max: u64::MAX,
+                },
+                period,
+            ),
+            _ => (ClaimSubject::Service(task.service.clone()), period),
+        },
+        ExpectationSubject::Node { host, conditions, .. } => match &conditions[..] {
+            [NodeCondition::Running(bounds) | NodeCondition::Alive(bounds)] => {
+                let is_forbidden = matches!(expectation.when, When::Never(..));
+                let tasks_max =
+                    if is_forbidden { bounds.min.checked_sub(1).unwrap_or(u64::MAX) } else { bounds.max };
+                (ClaimSubject::Placement { hosts: vec![*host], task: None, tasks_max }, period)
+            }
+            _ => (ClaimSubject::Host(*host), period),
+        },
         ExpectationSubject::Cluster { .. } => (ClaimSubject::Cluster, period),
         ExpectationSubject::Traffic { traffic, over, .. } => {
             let counted = if matches!(expectation.when, When::Over(..)) {
@@ -90,5 +151,15 @@ fn claim(expectation: &Expectation, ended: SimTime) -> Claim {
             (ClaimSubject::Commands(commands.clone()), SimTime::ZERO..=last)
         }
     };
-    Claim { subject, period }
+    let counts_stopped_tasks = matches!(&expectation.subject, ExpectationSubject::Service { conditions, .. }
+        if conditions.iter().any(|condition| matches!(condition, ServiceCondition::Replicas { .. })));
+    Claim { subject, period, line: expectation.at.line, counts_stopped_tasks }
+}
+
+/// `web.2`, or `agent.worker-1` for a global service.
+fn task_name(task: &TaskName, setup: &Setup) -> String {
+    match task.replica {
+        Replica::Slot(slot) => format!("{}.{slot}", task.service),
+        Replica::Host(host) => format!("{}.{}", task.service, setup.hosts[host].name),
+    }
 }

@@ -42,7 +42,7 @@ use self::names::PlaceNames;
 use self::reader::Reader;
 pub(crate) use self::scripts::{Script, ScriptEntry, Scripts};
 use self::timeline::ResolvedTimeline;
-pub(crate) use self::timeline::selected;
+pub use self::timeline::selected;
 use crate::error::{NameKind, Problem, ScenarioErrors};
 use crate::fault_plan::leader;
 use crate::file::{RatesFile, ScenarioFile, TrafficFile};

@@ -8,7 +8,7 @@ use sim_core::kernel::{SimTime, SortedMap};
 use sim_core::model::command::created::created_services;
 use sim_core::model::command::{StackCommand, StackDeploy};
 use sim_core::model::setup::by_image::find_by_image;
-use sim_core::model::setup::{Origin, Traffic};
+use sim_core::model::setup::{Origin, Stimulus, TimelineEntry, Traffic};
 use sim_core::model::{CommandId, DockerCommand, Fact, Fault, HostId, ObjectId, Setup, TrafficId};
 
 use crate::Scenario;
@@ -88,6 +88,30 @@ impl<'a> SourceMap<'a> {
         let entry = entries.find(|entry| entry.time == time && entry.faults.contains(fault))?;
         let table = self.timeline_values("fault").find(|table| table.node.at == entry.position)?;
         Some((table, &entry.faults))
+    }
+
+    /// The table of an entry of the timeline, if a new value of its `at` moves that entry and no other.
+    #[must_use]
+    pub fn timed_entry(&self, entry: &TimelineEntry) -> Option<SourceValue<'a>> {
+        let line = match &entry.stimulus {
+            Stimulus::Commands { commands, .. } => self.command(commands.first()?.id)?.line,
+            Stimulus::Fault(fault) => self.fault(entry.at, fault)?.0.place().line,
+            Stimulus::Healing { .. } | Stimulus::Traffic(_) | Stimulus::Note(_) => return None,
+        };
+        let tables = || {
+            self.scenario().and_then(|root| root.get("timeline")).into_iter().flat_map(|list| list.items())
+        };
+        let table = tables().take_while(|table| table.place().line <= line).last()?;
+
+        let is_relative = self.written_times().any(|time| time.starts_with('+'));
+        let is_single = table.entry("every").is_none() && table.entry("script").is_none();
+        let written = crate::units::duration(table.entry("at")?.text()).ok()?;
+        (is_single && !is_relative && SimTime::ZERO + written == entry.at).then_some(table)
+    }
+
+    /// The value of `at` in each entry of the timeline, as it is written.
+    pub(crate) fn written_times(&self) -> impl Iterator<Item = &'a str> + use<'a> {
+        self.timeline_values("at").map(|time| time.text())
     }
 
     fn image_entry(&self, key: &str) -> Option<SourceValue<'a>> {

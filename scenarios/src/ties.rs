@@ -1,9 +1,12 @@
-//! Finds out whether a tie decided the outcome of a run.
+//! Finds out how much of the outcome of a run is chance.
 //!
-//! Nearly every run has ties, and most are harmless. So the run is repeated with other random choices among equals (a
-//! *draw*: `ties: seeded` with another `tie_seed`) and everything else unchanged, and the outcomes are compared.
+//! One run is one draw: its seed decides ties, heartbeats and elections. So the run is repeated with the next seeds, always with
+//! `ties: seeded`, and the outcomes are compared.
 pub mod outcome;
+mod ranges;
 
+use reports::analysis::run::TimeUnit;
+use reports::analysis::run::is_long_run;
 use reports::locale::Locale;
 use reports::{Text, Tone, say};
 use serde_json::{Value, json};
@@ -11,10 +14,13 @@ use sim_core::kernel::SortedMap;
 use sim_core::model::explanation::{PlacementOutcome, WonBy};
 use sim_core::model::setup::Ties;
 use sim_core::model::{Subject, TaskId};
+use sim_core::record::Keep;
 
 use self::outcome::{Aspect, Outcome};
+use self::ranges::{Amounts, Range};
 use crate::Scenario;
 use crate::budget::work;
+use crate::reporting::time_unit;
 use crate::runner::further::Purpose;
 use crate::runner::{NoRunObserver, RunOutcome};
 use crate::words::{Words, words};
@@ -39,7 +45,11 @@ pub struct TieCheck<'a> {
     scenario: &'a Scenario,
     work: u64,
     first: Outcome,
-    tie_seeds: Vec<u64>,
+    /// The main figures of the first run, if their ranges are wanted.
+    amounts: Option<Amounts>,
+    /// The service to which the figures are restricted.
+    service: Option<String>,
+    seeds: Vec<u64>,
     /// What the scheduler has recorded about a tie, for runs that are too large to repeat.
     recorded: Option<Words>,
 }
@@ -47,8 +57,9 @@ pub struct TieCheck<'a> {
 /// How one draw differs from the first run.
 #[derive(Debug)]
 pub struct Draw {
-    tie_seed: u64,
+    seed: u64,
     differences: SortedMap<Aspect, Words>,
+    amounts: Amounts,
 }
 
 /// What the ties of a run have decided.
@@ -58,6 +69,10 @@ pub struct TieEffects {
     draws: usize,
     /// The most important one first.
     effects: Vec<Effect>,
+    ranges: Vec<Range>,
+    /// True if the run itself has broken its ties by id, unlike the draws.
+    is_by_id: bool,
+    time_unit: TimeUnit,
 }
 
 /// One part of the outcome that differs in some draws.
@@ -66,66 +81,87 @@ struct Effect {
     kind: &'static str,
     /// What happens instead in the first of these draws, as a clause.
     instead: Words,
-    tie_seeds: Vec<u64>,
+    seeds: Vec<u64>,
+    /// True if a range shows it already.
+    is_amount: bool,
 }
 
 impl<'a> TieCheck<'a> {
-    /// Plans the draws for a finished run, which must have kept its facts. There are none if it had no tasks, was large, or has controllers.
+    /// Plans the draws for a finished run, which must have kept its facts. There are none if it was large or long, or has controllers.
     #[must_use]
     pub fn new(scenario: &'a Scenario, run: &RunOutcome, scope: Scope) -> Self {
         let work = work(&run.simulation);
         let affordable = Purpose::Ties.runs(work);
         let has_tasks = run.recording.census.tasks().next().is_some();
-        let first = match has_tasks && affordable >= DRAWS_MIN && scenario.controllers.is_empty() {
-            true => Outcome::within(scope, scenario, run),
-            false => Outcome::default(),
+        let has_chance = has_tasks || !run.recording.census.faults().all().is_empty();
+        let is_repeated = has_chance
+            && affordable >= DRAWS_MIN
+            && scenario.controllers.is_empty()
+            && !is_long_run(&scenario.setup);
+        let first = if is_repeated { Outcome::within(scope, scenario, run) } else { Outcome::default() };
+
+        let service = if let Scope::Subject(Subject::Service(id)) = scope {
+            Some(run.recording.census.service_name(id))
+        } else {
+            None
         };
-        let count = if first.is_empty() { 0 } else { affordable };
-        let first_seed = scenario.setup.tie_seed;
-        let tie_seeds = (1..).filter(|tie_seed| *tie_seed != first_seed).take(count).collect();
+        let has_ranges = is_repeated && (scope == Scope::Run || service.is_some());
+        let amounts = has_ranges.then(|| Amounts::of(run, service.as_deref()));
+
+        let count = if first.is_empty() && !has_ranges { 0 } else { affordable as u64 };
+        let seeds = (1..=count).map(|number| scenario.seed.wrapping_add(number)).collect();
         let recorded =
             if let Scope::Subject(Subject::Task(task)) = scope { recorded_tie(run, task) } else { None };
-        TieCheck { scenario, work, first, tie_seeds, recorded }
+        TieCheck { scenario, work, first, amounts, service, seeds, recorded }
     }
 
-    /// The values of `tie_seed` to call [`draw`](Self::draw) with.
+    /// The seeds to call [`draw`](Self::draw) with.
     #[must_use]
-    pub fn tie_seeds(&self) -> &[u64] {
-        &self.tie_seeds
+    pub fn seeds(&self) -> &[u64] {
+        &self.seeds
     }
 
-    /// Repeats the run with other ties. None if that takes too much work.
+    /// Repeats the run with another seed. None if that takes too much work.
     #[must_use]
-    pub fn draw(&self, tie_seed: u64) -> Option<Draw> {
-        let mut scenario = self.scenario.clone();
+    pub fn draw(&self, seed: u64) -> Option<Draw> {
+        let mut scenario = Scenario { seed, ..self.scenario.clone() };
         scenario.setup.settings.ties = Ties::Seeded;
-        scenario.setup.tie_seed = tie_seed;
-        crate::load::aim_again(&mut scenario.setup, scenario.seed);
-        let run = Purpose::Ties.run(&scenario, self.first.needs(), self.work, &mut NoRunObserver)?;
-        Some(Draw { tie_seed, differences: self.first.differences(&scenario, &run) })
-    }
+        let keep = if self.amounts.is_some() { Keep::Facts } else { self.first.needs() };
+        let run = Purpose::Ties.run(&scenario, keep, self.work, &mut NoRunObserver)?;
 
-    /// True if these draws differ in the most important way in which any can, so that [`TieEffects::line`] needs no others.
-    #[must_use]
-    pub fn is_shown_by(&self, draws: &[Draw]) -> bool {
-        draws.iter().flat_map(|draw| draw.differences.keys()).any(|aspect| self.first.has_none_above(aspect))
+        let amounts =
+            self.amounts.as_ref().map(|_| Amounts::of(&run, self.service.as_deref())).unwrap_or_default();
+        Some(Draw { seed, differences: self.first.differences(&scenario, &run), amounts })
     }
 
     /// Sums up the draws.
     #[must_use]
     pub fn effects(self, draws: Vec<Draw>) -> TieEffects {
         let count = draws.len();
+        let others: Vec<&Amounts> = draws.iter().map(|draw| &draw.amounts).collect();
+        let ranges = self.amounts.as_ref().map(|first| Range::all(first, &others)).unwrap_or_default();
+
         let mut effects = SortedMap::new();
-        for Draw { tie_seed, differences } in draws {
+        for Draw { seed, differences, .. } in draws {
             for (aspect, instead) in differences {
-                let effect = Effect { kind: aspect.kind(), instead, tie_seeds: Vec::new() };
-                effects.entry(aspect).or_insert(effect).tie_seeds.push(tie_seed);
+                let is_amount =
+                    !ranges.is_empty() && matches!(aspect, Aspect::LostRequests(..) | Aspect::FaultHit(_));
+                let effect = Effect { kind: aspect.kind(), instead, seeds: Vec::new(), is_amount };
+                effects.entry(aspect).or_insert(effect).seeds.push(seed);
             }
         }
         let has_node = effects.keys().any(|aspect| matches!(aspect, Aspect::Node { .. }));
         let recorded = self.recorded.filter(|_| !has_node);
-        let recorded = recorded.map(|instead| Effect { kind: "node", instead, tie_seeds: Vec::new() });
-        TieEffects { draws: count, effects: recorded.into_iter().chain(effects.into_values()).collect() }
+        let recorded =
+            recorded.map(|instead| Effect { kind: "node", instead, seeds: Vec::new(), is_amount: false });
+        let effects = recorded.into_iter().chain(effects.into_values()).collect();
+        TieEffects {
+            draws: count,
+            time_unit: time_unit(self.scenario),
+            effects,
+            ranges,
+            is_by_id: self.scenario.setup.settings.ties != Ties::Seeded,
+        }
     }
 }
 
@@ -141,7 +177,7 @@ fn recorded_tie(run: &RunOutcome, task: TaskId) -> Option<Words> {
 }
 
 impl TieEffects {
-    /// One line with the most important effect and the way to see it, or nothing if no tie has decided anything.
+    /// A line with the ranges of the main figures, and one with the most important other effect and the way to see it.
     /// `command` is what the flags are added to, or empty for the command that the user has typed.
     #[must_use]
     pub fn line(&self, command: &str) -> Text {
@@ -152,18 +188,28 @@ impl TieEffects {
     #[must_use]
     pub fn line_in(&self, command: &str, locale: Locale) -> Text {
         let mut text = Text::new();
-        let Some(Effect { instead, tie_seeds, .. }) = self.effects.first() else { return text };
+        if !self.ranges.is_empty() {
+            let clauses: Vec<String> =
+                self.ranges.iter().map(|range| range.clause(locale.in_units(self.time_unit))).collect();
+            text.plain(say!(locale, "range-line", count = self.draws, ranges = clauses.join("; ")));
+            text.end_line();
+        }
+
+        let Some(Effect { instead, seeds, .. }) = self.effects.iter().find(|effect| !effect.is_amount) else {
+            return text;
+        };
         text.push(Tone::Fault, say!(locale, "tie-decided") + ": ");
         let instead = instead.say(locale);
         let command = if command.is_empty() { String::new() } else { format!("{command} ") };
-        text.plain(match tie_seeds.first() {
+        text.plain(match seeds.first() {
             Some(seed) => say!(
                 locale,
                 "tie-differs",
-                count = tie_seeds.len(),
+                count = seeds.len(),
                 draws = self.draws,
                 command,
-                seed,
+                seed = seed.to_string(),
+                ties = if self.is_by_id { " --ties seeded" } else { "" },
                 instead
             ),
             None => say!(locale, "tie-recorded", instead, command),
@@ -175,12 +221,13 @@ impl TieEffects {
     /// The value of the key `ties` in JSON. `decided` is null if the run was not compared with any draw.
     #[must_use]
     pub fn json(&self) -> Value {
-        let effect = |Effect { kind, instead, tie_seeds }: &Effect| json!({ "kind": kind, "instead": instead.say(Locale::ENGLISH), "tie_seeds": tie_seeds });
+        let effect = |Effect { kind, instead, seeds, .. }: &Effect| json!({ "kind": kind, "instead": instead.say(Locale::ENGLISH), "tie_seeds": seeds });
         let is_decided = !self.effects.is_empty();
         json!({
-            "decided": (is_decided || self.draws > 0).then_some(is_decided),
-            "draws": self.draws,
-            "differences": self.effects.iter().map(effect).collect::<Vec<_>>(),
-        })
+                   "decided": (is_decided || self.draws > 0).then_some(is_decided),
+                   "draws": self.draws,
+                   "differences": self.effects.iter().map(effect).collect::<Vec<_>>(),
+        "ranges": self.ranges.iter().map(Range::json).collect::<Vec<_>>(),
+               })
     }
 }

@@ -167,12 +167,15 @@ fn a_kill_by_the_kernel_is_the_reason_for_the_requests_that_it_costs() {
     };
     expect![[r#"
         54 of 600 requests failed because the kernel kills cache at its memory limit of 200 MiB, introduced by `service create cache` at 0 s: m1 has no backends
+        Why: The kernel kills cache at its memory limit of 200 MiB (its container ended after 50.1 s, 2 times in a row).
         because the kernel kills cache at its memory limit of 200 MiB, introduced by `service create cache` at 0 s
         106.270 s    because the kernel kills cache.1#2 at the memory limit of 200 MiB
         50.753 s    because the kernel kills cache.1#1 at the memory limit of 200 MiB
     "#]].assert_eq(&reasons(cache("{ managers: [m1] }", "--limit-memory 200M")));
     expect![[r#"
         54 of 600 requests failed because m1 runs out of memory: m1 has no backends
+        Why: The kernel kills cache because m1 runs out of its 200 MiB of memory (its container ended after 50.1 s, 2 times in a row).
+        At 50.8 s, m1 runs out of its 200 MiB of memory: the kernel kills cache.1 (highest OOM score, 200 MiB) (2 times until 106.27 s).
         because m1 runs out of memory
         106.270 s    because m1 runs out of its 200 MiB of memory: the kernel kills cache.1#2 (highest OOM score, 200 MiB)
         50.753 s    because m1 runs out of its 200 MiB of memory: the kernel kills cache.1#1 (highest OOM score, 200 MiB)

@@ -1,4 +1,5 @@
 //! The fixes that `run` tries: their sentences, and that their edits give the run that was tried.
+mod generated;
 mod paste;
 mod tree;
 
@@ -6,10 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use advice::setbacks::find_repairs;
-use advice::{RULES, Trial, search};
+use advice::remedies::candidates;
+use advice::{RULES, Trial};
 use expect_test::expect_file;
-use reports::LossCounts;
 use reports::analysis::fix::FixStep;
 use reports::locale::Locale;
 use reports::wording::fixes::{edit_lines, fix_sentence};
@@ -89,24 +89,6 @@ fn events(outcome: &RunOutcome) -> Vec<String> {
     events
 }
 
-/// All trials of a run. With `combines`, more changes seem to do better, so that they are also tried together.
-fn trials(scenario: &Scenario, outcome: &RunOutcome, combines: bool) -> Vec<Trial> {
-    let mut trials = Vec::new();
-    find_repairs(scenario, outcome, &mut |repair| {
-        trials.push(repair.trial);
-        None
-    });
-    search(scenario, outcome, |more| {
-        trials.extend_from_slice(more);
-        more.iter().map(|trial| combines.then(|| 100 - trial.changes as u64)).collect()
-    });
-    trials
-}
-
-fn steps(trial: &Trial) -> Vec<FixStep> {
-    trial.remedy(LossCounts::default()).steps
-}
-
 /// The sentence of a fix, and its lines.
 fn shown(steps: &[FixStep], locale: Locale) -> String {
     let mut text = format!("  {}\n", fix_sentence(steps, locale));
@@ -125,11 +107,11 @@ fn assert_has_sentences(steps: &[FixStep]) {
 
 /// Makes the edits of a trial, and compares the run with the `tried` one.
 fn check_edits(files: &Files, trial: &Trial, tried: &[String]) -> Result<(), String> {
-    let (steps, until) = (steps(trial), trial.scenario().setup.until);
+    let (steps, until) = (&trial.fix, trial.scenario.setup.until);
     let mut first_problem = None;
     let mut seen = BTreeSet::new();
     for choice in 0..CHOICES_MAX {
-        let edited = paste::edited(files, &steps, choice)?;
+        let edited = paste::edited(files, steps, choice)?;
         if !seen.insert(edited.clone()) {
             break;
         }
@@ -157,9 +139,9 @@ fn each_rule_has_its_sentences_and_edits_that_give_the_run_that_was_tried() {
     for (index, files) in cases.iter().enumerate() {
         let scenario = read(files, None).unwrap_or_else(|errors| panic!("{errors}"));
         let first = outcome(&scenario);
-        for trial in trials(&scenario, &first, effort::runs_all()) {
-            let steps = steps(&trial);
-            assert_has_sentences(&steps);
+        for trial in candidates(&scenario, &first).trials() {
+            let steps = &trial.fix;
+            assert_has_sentences(steps);
             let rules: Vec<&str> = trial.rules().map(|rule| rule.explanation).collect();
             let is_due =
                 index < own_cases || effort::runs_all() && rules.len() == 1 || !confirmed.contains(&rules);
@@ -168,12 +150,12 @@ fn each_rule_has_its_sentences_and_edits_that_give_the_run_that_was_tried() {
             if !is_due || has_script && index >= own_cases {
                 continue;
             }
-            let tried = events(&outcome(trial.scenario()));
+            let tried = events(&outcome(&trial.scenario));
             match check_edits(files, &trial, &tried) {
                 // A change without any effect would also pass with wrong edits.
                 Ok(()) => confirmed.extend((tried != events(&first)).then_some(rules)),
                 Err(problem) => {
-                    wrong.push(format!("{}:\n{}  {problem}", scenario.name, shown(&steps, Locale::ENGLISH)));
+                    wrong.push(format!("{}:\n{}  {problem}", scenario.name, shown(steps, Locale::ENGLISH)));
                 }
             }
         }
@@ -192,13 +174,13 @@ fn fixes_are_written_in_the_syntax_of_their_lines() {
     for files in cases_in("testdata/fixes/cases.txt") {
         let scenario = read(&files, None).unwrap_or_else(|errors| panic!("{errors}"));
         transcript += &format!("{}\n", scenario.name);
-        for trial in trials(&scenario, &outcome(&scenario), false) {
-            let steps = steps(&trial);
+        for trial in candidates(&scenario, &outcome(&scenario)).trials() {
+            let steps = &trial.fix;
             let texts: Vec<String> =
-                edit_lines(&steps, Locale::ENGLISH).into_iter().map(|(text, _)| text).collect();
+                edit_lines(steps, Locale::ENGLISH).into_iter().map(|(text, _)| text).collect();
             if seen.insert(texts) {
                 transcript +=
-                    &format!("  {}\n{}", fix_sentence(&steps, korean), shown(&steps, Locale::ENGLISH));
+                    &format!("  {}\n{}", fix_sentence(steps, korean), shown(steps, Locale::ENGLISH));
             }
         }
     }

@@ -1,34 +1,19 @@
 //! Makes the further runs about the incidents of a run, in parallel and with progress: without their causes, and with each piece of advice.
-use advice::remedies::Runner;
-use advice::setbacks::{RepairResult, RepairTrial};
-use advice::{self, Trial};
-use reports::{LossCounts, Remedy};
+use advice::TrialRun;
+use reports::Remedy;
 use scenarios::Scenario;
 use scenarios::runner::RunOutcome;
 
 use crate::{parallel, progress};
 
-/// The repairs for the obstacles of a run, and the changes that were tried against its lost requests.
+/// The fixes for the findings of a run.
 pub(crate) fn remedies(scenario: &Scenario, outcome: &RunOutcome) -> Vec<Remedy> {
-    advice::remedies::remedies(scenario, outcome, &mut OnAllCpus)
-}
-
-struct OnAllCpus;
-
-impl Runner for OnAllCpus {
-    fn repair(&mut self, repair: RepairTrial) -> Option<RepairResult> {
-        let variant = |repair: &RepairTrial| format!("with {}", repair.trial.with);
-        run_all(vec![repair], "runs that try a repair", variant, RepairTrial::run).pop()?
-    }
-
-    fn trials(
-        &mut self,
-        runs: Vec<(&Trial, usize)>,
-        run: fn((&Trial, usize)) -> Option<LossCounts>,
-    ) -> Vec<Option<LossCounts>> {
-        let what = "runs that try changes against failed and late requests";
-        run_all(runs, what, |(trial, _)| format!("with {}", trial.with), run)
-    }
+    let variant = |run: &TrialRun<'_>| {
+        run.with.map_or_else(|| "with another seed".to_owned(), |with| format!("with {with}"))
+    };
+    advice::remedies::remedies(scenario, outcome, &mut |runs| {
+        run_all(runs, "runs that try fixes", variant, TrialRun::run)
+    })
 }
 
 /// Adds the runs that check the causes of failed requests, outages and lost data. A scenario with controllers gets none.

@@ -210,10 +210,10 @@ pub(crate) struct RunArguments {
     /// Language of the events, the expectations and the HTML report; docker's output is not translated
     #[arg(long, value_parser = crate::language::parser(), default_value = "en")]
     pub(crate) lang: reports::locale::Locale,
-    /// Skip the extra runs that look for changes to prevent failed requests
+    /// Skip the extra runs that look for fixes
     #[arg(long)]
     pub(crate) no_advice: bool,
-    /// Skip the extra runs that find out whether a tie decided the outcome
+    /// Skip the extra runs with other seeds, which show how much of the outcome is chance
     #[arg(long)]
     pub(crate) no_tie_check: bool,
     /// Replace files that have been edited or that `run` has not written, or write the report into a folder that contains other files
@@ -242,10 +242,10 @@ pub(crate) struct WhyArguments {
     /// Output format
     #[arg(long, value_enum, default_value_t = Format::Text)]
     pub(crate) format: Format,
-    /// Skip the extra runs that look for changes to prevent failed requests
+    /// Skip the extra runs that look for fixes
     #[arg(long)]
     pub(crate) no_advice: bool,
-    /// Skip the extra runs that find out whether a tie decided the outcome
+    /// Skip the extra runs with other seeds, which show how much of the outcome is chance
     #[arg(long)]
     pub(crate) no_tie_check: bool,
     #[command(flatten)]

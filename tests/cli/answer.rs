@@ -9,7 +9,21 @@ use crate::common::with_advice::run;
 use crate::common::{as_typed, folder};
 
 /// Each case with the kind and name of the cause of its first finding, and the edit of its first fix, if that was tried.
-const CASES: [(&str, &str, Option<&str>); 87] = [
+const CASES: [(&str, &str, Option<&str>); 101] = [
+    ("bystander", "obstacle undetected-loss", None),
+    ("dead-node-counts", "expectation", None),
+    ("drain-all", "obstacle no-suitable-node", None),
+    ("drain-too-soon", "obstacle not-listening", Some("at: 130s")),
+    ("long-day", "requests error-response", Some("connect_timeout: 250ms, retries: 3")),
+    ("missing-secret", "command", None),
+    ("one-zone", "obstacle undetected-loss", Some("--placement-pref spread=node.labels.zone")),
+    ("orderly-reboot", "obstacle undetected-loss", Some("--replicas 2")),
+    ("rollback-order", "obstacle exits", Some("deploy.rollback_config.order: start-first")),
+    ("run-once", "anomaly work-unfinished", Some("--restart-condition on-failure")),
+    ("scale-down", "expectation", Some("- { at: 40s, docker: \"service update --force web\" }")),
+    ("slow-check", "requests hang", Some("--health-interval 3s --health-timeout 2s")),
+    ("unlabelled-manager", "expectation", None),
+    ("unlabelled-worker", "expectation", None),
     ("check-in-one-word", "obstacle unhealthy", None),
     ("check-without-curl", "obstacle unhealthy", None),
     ("checks-need-peers", "obstacle needed-service", None),

@@ -59,7 +59,7 @@ fn services_in_a_scenario_do_what_they_do_in_docker() {
         $ test wrong-port.yaml (exit 1)
           Why: The published port 8080 leads to port 8080 of the container, but web listens on 80.
         $ test health-true.yaml (exit 1)
-          Why: The program of web took a total of 9.0 s until it listened.
+          Why: The update had stopped the only replica of web before a new task served.
         $ test health-port.yaml (exit 1)
           Why: web is stopped as unhealthy before its health check has ever passed (its container ended after 6.2 s, 8 times in a row).
         $ test sleep-traffic.yaml (exit 1)

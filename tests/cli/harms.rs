@@ -2,15 +2,16 @@
 use std::fmt::Write;
 use std::fs;
 
-use advice::setbacks::{RepairTrial, find_repairs};
+use advice::TrialRun;
+use advice::remedies::remedies;
 use expect_test::expect_file;
 use reports::analysis::anomalies::Anomaly;
 use reports::analysis::profile::Role;
-use reports::analysis::repairs::{RepairSubject, RepairVerdict};
+use reports::analysis::repairs::RepairSubject;
 use reports::analysis::roles::Roles;
 use reports::analysis::setbacks::Setback;
 use reports::locale::Locale;
-use reports::{Run, ScenarioInfo};
+use reports::{Remedy, Run, ScenarioInfo};
 use scenarios::runner::{self, NoRunObserver, RunOptions, RunOutcome};
 use scenarios::{Scenario, ScenarioOptions};
 use sim_core::Keep;
@@ -87,17 +88,27 @@ fn findings(scenario: &Scenario, outcome: &RunOutcome) -> Vec<String> {
         let (kind, exception) = (anomaly.kind.name(), anomaly.exception());
         lines.push(format!("{level}: {kind} of {service}, {count} times, lasting {is_lasting}, after {entry:?}, {exception:?}"));
     }
-    for remedy in find_repairs(scenario, outcome, &mut RepairTrial::run).0 {
-        let note = remedy.repair.expect("a repair has a note");
-        let subject = if let RepairSubject::Anomaly(kind, _) = note.subject { kind } else { "setback" };
-        lines.push(match note.verdict {
-            RepairVerdict::Tested { effect, .. } => {
-                format!("tried for {subject}: {} -> {effect:?}", remedy.with)
+    for remedy in remedies(scenario, outcome, &mut |runs| runs.into_iter().map(TrialRun::run).collect()) {
+        match remedy {
+            Remedy::Tried(fix) => {
+                let measures: Vec<&str> = fix
+                    .figures
+                    .iter()
+                    .filter(|figure| figure.after < figure.before)
+                    .map(|figure| figure.measure.name())
+                    .collect();
+                lines.push(format!("tried: {} -> less {}", fix.with, measures.join(", ")));
             }
-            RepairVerdict::Untested { repair, has_data } => {
-                format!("advice for {subject}: {}", repair.text(&remedy.service, has_data, Locale::ENGLISH))
+            Remedy::Manual(fix) => {
+                let subject =
+                    if let RepairSubject::Anomaly(kind, _) = fix.subject { kind } else { "setback" };
+                lines.push(format!(
+                    "advice for {subject}: {}",
+                    fix.repair.text(&fix.service, fix.has_data, Locale::ENGLISH)
+                ));
             }
-        });
+            Remedy::Withheld { .. } => {}
+        }
     }
     lines.dedup();
     lines

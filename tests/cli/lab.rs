@@ -357,7 +357,7 @@ fn the_extracted_script_has_every_docker_command_of_a_text() {
     let folder = folder("lab-every-line");
     let [page, transcript] = [page, transcript].map(|text| shell(&folder, &["--extract"], text).stdout);
     expect_test::expect![[r#"
-        # Not run, because the page has it only for when something goes wrong: the block at line 13.
+        # Not run, because the tutorial has it only for when something goes wrong: the block at line 13.
         [manager1]$ docker swarm init
         # Line 5 is taken for output, prose or an example.
         # $ docker node ls

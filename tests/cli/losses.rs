@@ -34,9 +34,7 @@ fn failed_commands_and_requests_to_a_wrong_port_are_named_for_what_they_are() {
           because of `service create web` at 0 s
             source  sent from            failed      cause    why
             users   5.000 s to 24.900 s  200 of 200  refused  nothing listens there: web does not publish this port
-            without any fault or later change: 200 failed all the same
-            avoidable with --publish 80:80 and --update-order start-first: 0 instead of 200 failed
-            avoidable with --publish 80:80 and --replicas 2: 0 instead of 200 failed"#]].assert_eq(losses.expect("there are losses"));
+            without any fault or later change: 200 failed all the same"#]].assert_eq(losses.expect("there are losses"));
     assert_eq!(run(&folder, &["run", "wrong.yaml", "--format", "json"]).stderr, "");
 }
 

@@ -168,23 +168,25 @@ until: {until}"
     expect![[r#"
         Why: A task of web waits for an IP address, a subnet or a port to become free.
         The subnet 10.9.0.0/30 of the network n is used up: there is 1 usable address, taken by 1 virtual IP.
-        Fix: Create the network n with the subnet 10.9.0.0/24. Tried from the start: all replicas of web start (the old network can only be removed once no service uses it).
+        Fix: Create the network n with the subnet 10.9.0.0/24. Tried from the start: web runs as specified at the end (the old network can only be removed once no service uses it).
         --subnet 10.9.0.0/24                                     it.yaml:5
 
         Why: No node can take web: its reservation does not fit on m1.
         Tasks of big hold reservations on m1, and Swarm evicts no task to make room.
-        Fix: Lower the memory reservation of web to 1 GiB. Tried from the start: all replicas of web start (if the program needs more, add resources instead).
+        Fix: Lower the memory reservation of web to 1 GiB. Tried from the start: web runs as specified at the end (if the program needs more, add resources instead).
         --reserve-memory 1G                                      it.yaml:6
 
         Also, web has been down for 240.0 s.
         Why: The swarm's only manager is not available, so no task can be created or moved.
         m1 has restarted with autolock, and waits for the unlock key.
+        The fault took the only replica of web, on m1.
         Without this fault: down for 0 s instead of 240 s; most of that also depends on `swarm update` at 0.03 s.
         Fix: Run `docker swarm unlock` on each manager after its restart, or turn autolock off. Not tried.
 
         Also, web has been down for 100 d.
         Why: The swarm's only manager is not available, so no task can be created or moved.
         The engine on m1 runs, but its swarm certificate has expired.
+        The fault took the only replica of web, on m1.
         Fix: First back up /var/lib/docker/swarm of a manager. If another manager works, let the node leave and join again; if none does, create a new swarm, which has none of the services, secrets and configs. Then raise `--cert-expiry`. Not tried.
 
         Why: a cannot start without b.

@@ -4,8 +4,10 @@
 mod claims;
 mod commands;
 mod events;
+mod expectations;
 mod findings;
 mod fixes;
+mod goals;
 mod grouping;
 mod pieces;
 
@@ -15,26 +17,28 @@ use std::ops::Range;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::metrics::obstacles::Recovery;
 use sim_core::model::command::{DockerCommand, StackCommand};
-use sim_core::model::{CommandId, NodeId, NodeState, ServiceId, ServiceMode};
+use sim_core::model::{CommandId, Explanation, NodeId, NodeState, ServiceId, ServiceMode};
 
 pub use self::claims::{Claim, ClaimSubject};
 pub(crate) use self::commands::CommandRun;
 pub(crate) use self::events::{EventKind, KeyEvent};
+pub(crate) use self::expectations::Spread;
 pub(crate) use self::findings::{Finding, RootCause, WarningTopic};
-pub(crate) use self::fixes::{Fix, Repairs};
+pub(crate) use self::fixes::Fix;
 use self::grouping::Harms;
 use crate::Run;
 use crate::analysis::absences::absences;
 use crate::analysis::anomalies::{Anomaly, AnomalyKind};
 use crate::analysis::gathered::{Gathered, gathered};
 use crate::analysis::incidents::{Incident, IncidentInput, incidents};
-use crate::analysis::losses::{Losses, Remedy};
+use crate::analysis::losses::Losses;
 use crate::analysis::outcomes::{WorkOutcome, outcomes};
 use crate::analysis::pitfalls::{Pitfall, pitfalls};
 use crate::analysis::places::Places;
 use crate::analysis::recoveries::notable;
+use crate::analysis::remedy::Remedy;
 use crate::analysis::roles::{Role, Roles};
-use crate::analysis::run::is_long_run;
+use crate::analysis::run::{TimeUnit, is_long_run};
 use crate::analysis::services::ServiceRow;
 use crate::analysis::setbacks::{Setback, is_needless};
 use crate::analysis::sites::availability::{SiteMeter, SiteObstacle};
@@ -49,6 +53,10 @@ pub struct AnswerInput {
     pub checked_commands: SortedSet<CommandId>,
     /// What its failed expectations are about.
     pub failed_claims: Vec<Claim>,
+    /// The decisions of the scheduler, if an expectation about placement has failed.
+    pub decisions: Vec<Explanation>,
+    /// The largest unit in which its timeline gives times.
+    pub time_unit: TimeUnit,
     /// For the year of a stack or a dump, what its figures rest on, in sentences. They replace its description.
     pub assumptions: Vec<String>,
     /// For such a year, the mistakes that may cost more than its figures show, in sentences.
@@ -62,7 +70,7 @@ pub struct RunAnswer<'a> {
     pub(crate) losses: Losses<'a>,
     /// The harm by trigger, the most severe first.
     pub(crate) incidents: Vec<Incident>,
-    /// The harm by root cause. What still lasts comes first, then what has cost the most.
+    /// The harm by root cause. The reason of a failed expectation comes first, then lasting harm, a lost quorum, and the cost.
     pub(crate) findings: Vec<Finding>,
     /// The recoveries that are worth a line, the longest first.
     pub(crate) recoveries: Vec<Recovery>,
@@ -114,11 +122,14 @@ impl<'a> RunAnswer<'a> {
     pub fn new(run: &'a Run<'a>, input: AnswerInput) -> Self {
         let losses = Losses::collect(run);
         let roles = Roles::of(run.recording, run.view);
-        let (incidents, delays) = incidents(&IncidentInput { run, losses: &losses, roles: &roles });
+        let is_expected_back =
+            |recovery: &Recovery| input.failed_claims.iter().any(|claim| claim.falls_in(recovery));
+        let (incidents, delays) =
+            incidents(&IncidentInput { run, losses: &losses, roles: &roles }, &is_expected_back);
         let failed_commands = commands::failed(run, &input.checked_commands);
         let anomalies = Anomaly::all(run, &roles);
         let harms = Harms { incidents: &incidents, delays, anomalies, failed_commands };
-        let findings = grouping::findings(harms, &input.failed_claims, &losses.faults, run.recording);
+        let findings = grouping::findings(harms, &input, &losses.faults, run.recording);
         let mut gathered = if is_long_run(run.view.setup()) { Vec::new() } else { gathered(run) };
         // Replicas that fail elsewhere gather by themselves.
         gathered.retain(|gathered| {

@@ -32,14 +32,12 @@ use sim_core::kernel::SortedMap;
 use sim_core::model::{FactId, FactRecord, HostId, ServiceId, TaskState};
 
 pub(crate) use self::access::{has_route, is_client, is_misconfigured, without_common_network};
-pub(crate) use self::affected::{
-    AffectedRequests, BySecond, Measure, count_slower, second_of, step_latencies,
-};
+pub(crate) use self::affected::{AffectedRequests, Measure, second_of};
 pub(crate) use self::cause::{Attribution, Cause, Proof, Unit, listed_harms};
 pub(crate) use self::checks::checked_harms;
 pub use self::checks::wanted_experiments;
 pub use self::delays::series_for_further_runs;
-pub(crate) use self::delays::{Delay, checked_delays, late_requests, slow_answers};
+pub(crate) use self::delays::{Delay, checked_delays};
 pub(crate) use self::effect::Effect;
 pub(crate) use self::experiment::{Checked, Evidence, Experiments};
 pub use self::harms::counterfactual;

@@ -61,13 +61,15 @@ pub enum FixAction {
     Promote(Vec<String>),
     /// These dead managers are demoted.
     Demote(Vec<String>),
+    /// Steps of the timeline come so much later after the step before them.
+    Wait(SimDuration),
     /// This node becomes active.
     Activate(String),
     /// A node gets a label, which is written as `key=value`.
     LabelNode { node: String, label: String },
     /// Any other docker command, without `docker`.
     Command(String),
-    /// A change that has no variant, as [`Remedy::with_service`](crate::Remedy::with_service) describes it.
+    /// A change that has no variant, in a few words.
     Other(String),
 }
 
@@ -101,6 +103,8 @@ pub enum ServiceFix {
     LeaveNetwork(String),
     /// A constraint is removed, added or replaced.
     Constraint { old: Option<String>, new: Option<String> },
+    /// Its tasks are spread over the values of this label of nodes.
+    Spread(String),
     /// A label tells Traefik to reach its tasks on this network.
     TraefikNetwork(String),
     /// A label tells Traefik to connect to this port of its tasks.

@@ -4,6 +4,7 @@
 //! never added to one whose cause is.
 mod cost;
 mod episodes;
+mod exposure;
 mod hindrances;
 mod mechanisms;
 mod origins;
@@ -14,16 +15,18 @@ use std::cmp::Reverse;
 use std::ops::Range;
 
 use sim_core::kernel::{SimTime, SortIndirect, SortedMap, SortedSet};
-use sim_core::metrics::obstacles::ObstacleTime;
+
+use sim_core::metrics::obstacles::{ObstacleTime, Recovery};
 use sim_core::model::{FactId, TrafficId};
 
 pub(crate) use self::cost::{Cost, RequestLoss};
 use self::episodes::{Episode, episodes};
+pub(crate) use self::exposure::{CommonPlace, Exposure, Taker};
 pub(crate) use self::hindrances::{Hindrance, Outcome};
 pub(crate) use self::mechanisms::{Mechanism, Total, by_mechanism, by_trigger};
 pub(crate) use self::parts::RequestPart;
 use self::parts::{Part, parts_by_cause};
-pub(crate) use self::reasons::{Reason, Unavailable};
+pub(crate) use self::reasons::{Reason, Unavailable, has_no_ready_node};
 use crate::Run;
 use crate::analysis::blame::{Attribution, Blame, Flaw, Unit};
 use crate::analysis::data::{self, DataTrouble};
@@ -56,6 +59,8 @@ pub(crate) struct Incident {
     pub(crate) requests: Vec<RequestPart>,
     /// The recorded reasons of the requests that failed although a replica served, most requests first.
     pub(crate) request_reasons: Vec<ReasonShare>,
+    /// All its failed and late requests by the service at which they were harmed.
+    pub(crate) requests_by_service: SortedMap<String, u64>,
     /// True if those reasons, and not missing replicas, explain most of its requests.
     pub(crate) is_about_requests: bool,
 }
@@ -71,7 +76,12 @@ pub(crate) struct IncidentInput<'a> {
 type Outages = SortedMap<String, Vec<Range<SimTime>>>;
 
 /// The incidents of a run, the most severe first, and the delays that are part of none. Slow periods are only found in a run with time series.
-pub(crate) fn incidents(input: &IncidentInput<'_>) -> (Vec<Incident>, Vec<Hindrance>) {
+///
+/// A recovery that `is_expected_back` sooner counts as a delay, however ordinary it is.
+pub(crate) fn incidents(
+    input: &IncidentInput<'_>,
+    is_expected_back: &dyn Fn(&Recovery) -> bool,
+) -> (Vec<Incident>, Vec<Hindrance>) {
     let run = input.run;
     let causes = parts_by_cause(input);
     let outages = outages(&causes);
@@ -88,7 +98,8 @@ pub(crate) fn incidents(input: &IncidentInput<'_>) -> (Vec<Incident>, Vec<Hindra
         setback.recovery().is_none_or(|recovery| input.roles.get(&recovery.service) == Role::Serves)
     };
     others.retain(|setback| {
-        !is_long_run(run.view.setup()) && serves(setback) && setback.is_delay(run.recording)
+        let is_late = setback.is_delay(run.recording) || setback.recovery().is_some_and(is_expected_back);
+        !is_long_run(run.view.setup()) && serves(setback) && is_late
     });
     (incidents, others.into_iter().map(|setback| hindrances::of_delay(setback, run)).collect())
 }
@@ -126,6 +137,12 @@ impl Incident {
         let shares = shares.map(|share| share.with_unresolved_name(run.recording));
         let (without_replica, mut request_reasons): (Vec<_>, Vec<_>) =
             shares.partition(|share| share.lacks_replica() || falls_in_outage(share, outages));
+        let mut requests_by_service = SortedMap::new();
+        for share in without_replica.iter().chain(&request_reasons) {
+            if let Some(service) = &share.service {
+                *requests_by_service.entry(service.clone()).or_default() += share.count;
+            }
+        }
         let count = |shares: &[ReasonShare]| shares.iter().map(|share| share.count).sum::<u64>();
         let has_failing_tasks = is_failure_of_tasks(trigger.blame.flaw)
             && episode.setbacks.iter().any(|setback| setback.failure.is_some());
@@ -144,6 +161,7 @@ impl Incident {
             is_about_requests: is_about_requests || is_unexplained && !requests.is_empty(),
             attributions: episode.parts.iter().map(|part| part.attribution).collect(),
             request_reasons: merged(request_reasons),
+            requests_by_service,
             requests,
             trigger,
             period: episode.period,
@@ -151,6 +169,19 @@ impl Incident {
             sources: episode.sources,
             cost: episode.cost,
         }
+    }
+
+    /// How many of its requests were harmed at the service of a hindrance, or at a service that has waited for that one.
+    pub(crate) fn requests_at(&self, hindrance: &Hindrance) -> u64 {
+        let mut count = self.requests_by_service.get(&hindrance.service).copied().unwrap_or(0);
+        for other in self
+            .hindrances
+            .iter()
+            .filter(|other| other.provider().is_some() && other.provider() == hindrance.setback.service)
+        {
+            count += self.requests_by_service.get(&other.service).copied().unwrap_or(0);
+        }
+        count
     }
 
     /// The command or fault that is blamed.

@@ -1,14 +1,13 @@
-//! Lost requests, the update or fault that caused the loss, and what prevents it.
+//! Lost requests, and the update or fault that caused the loss.
 //!
 //! Facts record failures second by second. Here, all requests of one source that failed in the same way for the same
 //! reason are one entry. The reason is what `blame` says, told as an update if that was under way.
 mod context;
-mod counts;
+
 mod delays;
 mod ongoing;
-mod remedy;
 
-use std::sync::{Arc, OnceLock};
+use std::sync::Arc;
 
 use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::model::setup::{Load, Traffic};
@@ -17,11 +16,8 @@ use sim_core::model::{
     ProxyProblem, RequestsFailed, ServiceId, TaskId, TrafficId,
 };
 
-pub use self::counts::LossCounts;
-pub(crate) use self::counts::{Drawback, Saving};
 pub(crate) use self::ongoing::{OngoingLoss, Overdue, answered, overdue, sources};
-pub(crate) use self::remedy::{Advice, TestedAdvice, WithheldAdvice};
-pub use self::remedy::{Remedy, depends_on_polls, is_advised};
+
 use crate::Run;
 use crate::analysis::backends::{NodeBackend, StaleBackends, stale};
 use crate::analysis::blame::{
@@ -118,8 +114,6 @@ pub(crate) struct Losses<'a> {
     experiments: Option<Arc<Experiments<'a>>>,
     /// In the order of their first requests.
     pub(crate) by_key: Vec<(LossKey, LostRequests)>,
-    /// What remedies are compared with.
-    counts: OnceLock<LossCounts>,
 }
 
 /// The requests of users that have failed for one reason.
@@ -135,10 +129,10 @@ impl<'a> Losses<'a> {
     /// Groups the failed requests of a run, and sorts the groups by their first request.
     pub(crate) fn collect(run: &'a Run<'a>) -> Self {
         let faults = FaultIndex::of(run.recording);
-        let (only_source, counts) = (None, OnceLock::new());
+        let only_source = None;
         if run.recording.tallies.iter().all(|tally| tally.total().failed() == 0) {
             let (updates, stale, experiments, by_key) = Default::default();
-            return Losses { run, only_source, updates, stale, faults, experiments, by_key, counts };
+            return Losses { run, only_source, updates, stale, faults, experiments, by_key };
         }
         let updates = updates(run.recording);
         let blames = Blames::of(run.recording);
@@ -173,7 +167,7 @@ impl<'a> Losses<'a> {
         by_key.sort_indirect_by_key(|(key, loss)| (loss.first_sent, *key));
         let stale = StaleBackends::of(run.recording, None);
         let experiments = blames.experiments(run.recording).map(Arc::new);
-        Losses { run, only_source, updates, stale, faults, experiments, by_key, counts }
+        Losses { run, only_source, updates, stale, faults, experiments, by_key }
     }
 
     /// A copy without the losses of all other sources.

@@ -1,6 +1,7 @@
 //! Commands and settings that have done something other than they seem to, although nothing has failed.
 use sim_core::Recording;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap};
+use sim_core::metrics::obstacles::UpdateOutcome;
 use sim_core::model::command::{DockerCommand, ServiceCommand, StackCommand};
 use sim_core::model::image::ImageReference;
 use sim_core::model::{
@@ -20,6 +21,8 @@ const SCHEDULE_MIN: SimDuration = SimDuration::from_secs(30);
 pub(crate) enum Pitfall {
     /// The service was updated after its tag had got another image, and has kept the digest of the earlier one.
     OldDigest { service: String, tag: String, pushed: SimTime },
+    /// One deployment has updated the `others`, and the update of this service was rolled back.
+    MixedRelease { service: String, others: Vec<String>, command: FactId },
     /// A job has finished, and its restart delay has passed without another run.
     JobNotRepeated { service: String },
     /// A deployment has run a finished job again, although its tasks were to be the same.
@@ -35,6 +38,7 @@ impl Pitfall {
     pub(crate) fn service(&self) -> &str {
         match self {
             Pitfall::OldDigest { service, .. }
+            | Pitfall::MixedRelease { service, .. }
             | Pitfall::JobNotRepeated { service }
             | Pitfall::JobRunAgain { service, .. }
             | Pitfall::NodesSkipped { service, .. }
@@ -50,10 +54,31 @@ pub(crate) fn pitfalls(run: &Run<'_>, work: &[WorkOutcome]) -> Vec<Pitfall> {
         pitfalls.extend(job_run_again(spec, work, run.recording));
         pitfalls.extend(nodes_skipped(spec, work, run.recording));
         pitfalls.extend(old_digest(spec, run));
+        pitfalls.extend(mixed_release(spec, run.recording));
         pitfalls.extend(job_not_repeated(spec, work, run));
         pitfalls.extend(not_run_again(spec, work, run));
     }
     pitfalls
+}
+
+fn mixed_release(spec: &ServiceSpec, recording: &Recording) -> Option<Pitfall> {
+    let service = &spec.annotations.name;
+    let last_update =
+        |name: &str| recording.obstacles().updates(recording.census.namesakes(name).last()?).last();
+    let own = last_update(service)
+        .filter(|update| update.outcome == UpdateOutcome::RolledBack && !update.is_manual_rollback)?;
+
+    let command = recording.origins.nearest(own.fact)?;
+    let Fact::Command { command: id, .. } = recording.fact(command)?.fact else { return None };
+    let is_updated = |name: &&String| {
+        last_update(name).is_some_and(|update| {
+            update.outcome == UpdateOutcome::Completed
+                && recording.origins.nearest(update.fact) == Some(command)
+        })
+    };
+    let others: Vec<String> =
+        recording.census.names().services_of(id).iter().filter(is_updated).cloned().collect();
+    (!others.is_empty()).then(|| Pitfall::MixedRelease { service: service.clone(), others, command })
 }
 
 fn old_digest(spec: &ServiceSpec, run: &Run<'_>) -> Option<Pitfall> {

@@ -62,6 +62,18 @@ pub struct ScenarioInfo {
     pub load_files: Vec<Arc<LoadSummary>>,
 }
 
+/// The largest unit in which a report gives times of less than a day.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub enum TimeUnit {
+    /// `4020 s`
+    #[default]
+    Seconds,
+    /// `67 min`
+    Minutes,
+    /// `1 h 7 min`
+    Hours,
+}
+
 /// A request to explain the placement of a task.
 #[derive(Clone, Copy, Debug)]
 pub struct PlacementExplanation<'a> {

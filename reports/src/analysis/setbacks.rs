@@ -121,7 +121,10 @@ impl Setback {
             SetbackKind::Quorum => is_long && !self.is_lasting && !self.is_blackout(recording),
             // A global service wants no task on a node that is down.
             SetbackKind::Replicas(recovery) if part.kind != ObstacleKind::NodeUnavailable => {
-                (is_long || self.failure.is_some()) && is_notable(recovery, recording)
+                // A first start that takes as long as the file says is no news.
+                let is_as_written =
+                    recovery.trigger == Trigger::FirstStart && part.kind == ObstacleKind::NotListening;
+                (is_long && !is_as_written || self.failure.is_some()) && is_notable(recovery, recording)
             }
             SetbackKind::Replicas(_)
             | SetbackKind::NeedlessRestart(_)
@@ -369,8 +372,12 @@ pub(crate) fn is_notable(recovery: &Recovery, recording: &Recording) -> bool {
     let mut gaps = recording.obstacles().gaps_during(recovery.id, &recovery.period);
     let is_slow = gaps
         .any(|gap| gap.trigger == recovery.trigger && gap.period.end.since(gap.period.start) >= LONG_STARTUP);
+    // A global service wants no task on a node that is down.
+    let is_unwanted =
+        recovery.remaining.is_some_and(|remaining| remaining.kind == ObstacleKind::NodeUnavailable);
     !recovery.breakdown.parts.is_empty()
         && !is_needless(recovery, recording)
+        && !is_unwanted
         && (!is_planned || is_slow && !is_job)
 }
 

@@ -9,6 +9,7 @@ pub(crate) use self::json::{answer_json, finding_json, incident_json};
 pub(crate) use self::long::availability_lead;
 pub use self::short::{ShortForm, failure_causes, short_report};
 use crate::analysis::answer::{Finding, Lead, RootCause};
+use crate::analysis::level::Level;
 use crate::analysis::run::is_long_run;
 use crate::formats::document::{Block, Incident, RecoveryEntry, Section, Topic};
 use crate::formats::services::{key_figures, services_table};
@@ -20,6 +21,7 @@ use crate::wording::text::{ReportStyle, Text, Tone};
 /// How much of an answer is shown.
 #[derive(Clone, Copy)]
 struct Room {
+    /// The findings that are shown with their reasons and fixes. Each further problem has only its first sentence.
     findings: usize,
     /// The sentences about why, and the fixes, of each finding.
     reasons: usize,
@@ -41,8 +43,8 @@ impl Room {
     const SUMMARY: Room = Room { findings: 6, reasons: 5, fixes: 3, events: 4, notes: 3 };
 }
 
-/// If the first finding still lasts, it keeps so many reasons and fixes in any room.
-const FIRST_FINDING_MIN: (usize, usize) = (3, 2);
+/// The first finding keeps so many reasons and fixes in any room.
+const FIRST_FINDING_MIN: (usize, usize) = (4, 2);
 /// The most findings, and recoveries of one, that a page shows in full.
 const MAJOR_MAX: usize = 6;
 
@@ -87,18 +89,29 @@ pub(crate) fn summary_sections(words: &AnswerWords<'_>, style: ReportStyle) -> V
 fn findings(words: &AnswerWords<'_>, room: Room, first: Emphasis) -> Vec<Block> {
     let (all, locale) = (&words.answer.findings, words.locale);
     let mut entries = Vec::new();
-    for (rank, finding) in all.iter().take(room.findings).enumerate() {
+    let mut notes_left = room.notes;
+    for (rank, finding) in all.iter().enumerate() {
+        // In a long run, the problems are as many as its faults.
+        let is_due = finding.severity == Level::Problem && !is_long_run(words.answer.run.view.setup());
+        if rank >= room.findings && !is_due {
+            let Some(left) = notes_left.checked_sub(1) else { continue };
+            notes_left = left;
+        }
+
         let mut entry = finding_entry(words, finding, if rank == 0 { first } else { Emphasis::Share });
-        let least = if rank == 0 && finding.is_lasting { FIRST_FINDING_MIN } else { (0, 0) };
-        entry.finding.why.truncate(room.reasons.max(least.0));
-        entry.finding.fixes.truncate(room.fixes.max(least.1));
-        entry.is_major = rank < MAJOR_MAX;
+        let least = if rank == 0 { FIRST_FINDING_MIN } else { (0, 0) };
+        let (reasons, fixes) = if rank < room.findings { (room.reasons, room.fixes) } else { (0, 0) };
+        entry.finding.why.truncate(reasons.max(least.0));
+        entry.finding.fixes.truncate(fixes.max(least.1));
+        entry.finding.further_costs.take_if(|_| rank >= room.findings);
+        entry.is_major = rank < MAJOR_MAX.min(room.findings);
         entries.push(entry);
     }
+
     let warnings = words.warnings();
-    let hidden = all.len() - entries.len() + warnings.len().saturating_sub(room.notes);
+    let hidden = all.len() - entries.len() + warnings.len().saturating_sub(notes_left);
     let mut parts = vec![Block::Incidents(entries)];
-    parts.extend(warnings.into_iter().take(room.notes).map(|warning| Block::Warning(warning.finding)));
+    parts.extend(warnings.into_iter().take(notes_left).map(|warning| Block::Warning(warning.finding)));
     parts.extend(
         (hidden > 0).then(|| Block::faint_line(say!(locale, "answer-more-findings", count = hidden))),
     );

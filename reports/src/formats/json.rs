@@ -15,14 +15,14 @@ use sim_core::progress::{ProgressEnd, ServiceProgress};
 
 use crate::analysis::answer::RunAnswer;
 use crate::analysis::lasting::LastingHarm;
-use crate::analysis::losses::Remedy;
+
 use crate::analysis::run::is_long_run;
 use crate::analysis::untested::Untested;
 use crate::formats::answer::{answer_json, incident_json};
 use crate::formats::controllers::controllers_json;
 use crate::formats::harms::harms_json;
 use crate::formats::long_run::long_run_json;
-use crate::formats::losses::{losses_json, remedies_json};
+use crate::formats::losses::{avoidable_losses_json, losses_json};
 use crate::formats::obstacles::{recovery_json, updates_json};
 use crate::formats::placement::placement_json;
 use crate::formats::summary_json::summary_json;
@@ -36,19 +36,7 @@ use crate::{ExpectationResult, ExpectationStatus, Run};
 /// The run as a formatted JSON object, without what prevents losses.
 #[must_use]
 pub fn run_json(run: &Run<'_>) -> String {
-    run_json_with(run, &[])
-}
-
-/// The run as a formatted JSON object. `remedies` are the changes that were tried against lost requests.
-#[must_use]
-pub fn run_json_with(run: &Run<'_>, remedies: &[Remedy]) -> String {
-    format!("{:#}\n", run_json_value(run, remedies))
-}
-
-/// The object that [`run_json_with`] formats, for callers that add keys.
-#[must_use]
-pub fn run_json_value(run: &Run<'_>, remedies: &[Remedy]) -> Value {
-    json!(RunJson::of(&RunAnswer::of(run).with_remedies(remedies)))
+    format!("{:#}\n", json!(RunJson::of(&RunAnswer::of(run))))
 }
 
 /// The object of a run, which can be written without holding the seconds of its traffic in memory.
@@ -96,7 +84,7 @@ impl Serialize for RunJson<'_> {
 }
 
 fn without_traffic(answer: &RunAnswer<'_>) -> Value {
-    let (run, remedies, losses) = (answer.run, answer.remedies, &answer.losses);
+    let run = answer.run;
     let words = AnswerWords::new(answer, Locale::ENGLISH);
     let scenario = run.scenario;
     let states: Vec<Value> =
@@ -123,14 +111,14 @@ fn without_traffic(answer: &RunAnswer<'_>) -> Value {
         "tasks": tasks(run),
         "metrics": metrics,
         TRAFFIC: Value::Null,
-        "lost_requests": losses_json(losses, remedies, Locale::ENGLISH),
+        "lost_requests": losses_json(answer, Locale::ENGLISH),
         "harms": harms_json(run.recording),
         "answer": answer_json(&words),
         "summary": summary_json(&words),
         "incidents": (0..answer.incidents.len()).map(|index| incident_json(&words, index)).collect::<Vec<_>>(),
         "recoveries": run.recording.recoveries().iter().map(recovery_json).collect::<Value>(),
         "updates": updates_json(run.recording),
-        "avoidable_losses": remedies_json(losses, remedies),
+        "avoidable_losses": avoidable_losses_json(answer),
         "placement": placement_json(run.placement.as_ref(), run),
         "raft": run.raft.map(|raft| raft.json(run.recording.census.names())),
         "hash": {

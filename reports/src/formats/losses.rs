@@ -4,12 +4,15 @@ use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{FailureDetail, ProxyFailure, ProxyProblem};
 
-use crate::analysis::losses::{Advice, LossKey, Losses, LostRequests, Reason, Remedy};
+use crate::analysis::answer::RunAnswer;
+use crate::analysis::losses::{LossKey, LostRequests};
+use crate::analysis::remedy::HarmMeasure;
 use crate::wording::locale::Locale;
 use crate::wording::proxy_words::proxy_name;
 
 /// One JSON object for each group of requests that were lost in the same way.
-pub(crate) fn losses_json(losses: &Losses<'_>, remedies: &[Remedy], locale: Locale) -> Vec<Value> {
+pub(crate) fn losses_json(answer: &RunAnswer<'_>, locale: Locale) -> Vec<Value> {
+    let losses = &answer.losses;
     let objects = &losses.run.recording.census;
     let object = |(key, loss): &(LossKey, LostRequests)| {
         let update = losses.update_of(key, loss);
@@ -30,7 +33,7 @@ pub(crate) fn losses_json(losses: &Losses<'_>, remedies: &[Remedy], locale: Loca
             "last_sent_ns": loss.last_sent.as_nanos(),
             "tasks": loss.tasks.iter().map(|task| objects.task_name(*task)).collect::<Vec<_>>(),
             "nodes": loss.entries.iter().map(|host| objects.names().host(*host)).collect::<Vec<_>>(),
-            "saved_by": losses.best_remedy(key, remedies).map(|advice| advice.with),
+            "saved_by": answer.fixes_for_loss(key.reason).first().map(|fix| &fix.with),
         });
         if let Some(evidence) = losses.cause(key.reason).evidence_json() {
             object["experiment"] = evidence;
@@ -53,23 +56,26 @@ fn proxy_json(failure: &ProxyFailure, objects: &ObjectIndex) -> Value {
     })
 }
 
-/// One object for each reason and each remedy that is worthwhile.
-pub(crate) fn remedies_json(losses: &Losses<'_>, remedies: &[Remedy]) -> Vec<Value> {
-    let names = losses.run.recording.census.names();
-    let object = |reason: Reason, advice: &Advice<'_>| {
-        json!({
-            "because": losses.heading(reason, Locale::ENGLISH),
-            "source": advice.source.map(|source| names.traffic(source)),
-            "with": advice.with,
-            "lost": advice.saving.with,
-            "instead_of": advice.saving.without,
-            "added": advice.saving.added,
-            "added_late": advice.saving.delayed,
-        })
-    };
-    let mut found = Vec::new();
-    for reason in losses.reasons() {
-        found.extend(losses.advice(reason, None, remedies).iter().map(|advice| object(reason, advice)));
+/// One object for each reason and each tried fix that saves some of its requests. The numbers are those of the whole run.
+pub(crate) fn avoidable_losses_json(answer: &RunAnswer<'_>) -> Vec<Value> {
+    let mut objects = Vec::new();
+    for reason in answer.losses.reasons() {
+        for fix in answer.fixes_for_loss(reason) {
+            let Some((all, failed)) =
+                fix.figure(HarmMeasure::Requests).zip(fix.figure(HarmMeasure::FailedRequests))
+            else {
+                continue;
+            };
+            objects.push(json!({
+                "because": answer.losses.heading(reason, Locale::ENGLISH),
+                "source": null,
+                "with": fix.with,
+                "lost": failed.after,
+                "instead_of": failed.before,
+                "added": failed.after.saturating_sub(failed.before),
+                "added_late": (all.after - failed.after).saturating_sub(all.before - failed.before),
+            }));
+        }
     }
-    found
+    objects
 }

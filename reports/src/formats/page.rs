@@ -122,7 +122,7 @@ pub fn page_data(answer: &RunAnswer<'_>, view: &PageView, locale: Locale) -> Jso
         "network": network::network(run, &indices),
         "raft": raft::raft(run),
         "traffic": traffic(run, &latencies, locale),
-        "losses": json!(losses_json(&answer.losses, answer.remedies, locale)),
+        "losses": json!(losses_json(answer, locale)),
     };
     if let Some(messages) = messages::messages(run, &indices) {
         data = data.with("messages", messages);

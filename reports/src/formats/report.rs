@@ -8,7 +8,7 @@ pub use self::metrics::metrics_table;
 use self::tables::{TABLE_LINES_MAX, final_tables};
 use crate::analysis::answer::RunAnswer;
 use crate::analysis::data;
-use crate::analysis::losses::Remedy;
+use crate::analysis::remedy::Remedy;
 use crate::analysis::repeated_calls::repeated_calls;
 use crate::analysis::run::is_long_run;
 use crate::analysis::sites::SiteList;
@@ -36,25 +36,13 @@ use crate::{ExpectationResult, ExpectationStatus, Run, say};
 /// The most lines for the requests of each controller, unless details are asked for.
 const CONTROLLER_LINES: usize = 60;
 
-/// The whole report, without what prevents losses.
+/// The whole report, without fixes.
 #[must_use]
 pub fn report(run: &Run<'_>) -> Text {
-    report_with(run, &[])
+    report_in(run, &[], Text::new(), Locale::ENGLISH)
 }
 
-/// The whole report. `remedies` are the changes that were tried against lost requests.
-#[must_use]
-pub fn report_with(run: &Run<'_>, remedies: &[Remedy]) -> Text {
-    report_with_caveat(run, remedies, Text::new())
-}
-
-/// Like [`report_with`], with lines that qualify the verdict and stand right above it.
-#[must_use]
-pub fn report_with_caveat(run: &Run<'_>, remedies: &[Remedy], caveat: Text) -> Text {
-    report_in(run, remedies, caveat, Locale::ENGLISH)
-}
-
-/// Like [`report_with_caveat`], in a language.
+/// The whole report in a language, with the fixes that were found, and with lines that qualify the verdict.
 #[must_use]
 pub fn report_in(run: &Run<'_>, remedies: &[Remedy], caveat: Text, locale: Locale) -> Text {
     let style = ReportStyle { locale, ..ReportStyle::default() };
@@ -108,7 +96,7 @@ pub fn report_beginning(run: &Run<'_>, style: ReportStyle) -> Text {
 /// The part of the report after [`report_beginning`], from the lost requests to the verdict.
 #[must_use]
 pub fn report_end(answer: &RunAnswer<'_>, caveat: Text, style: ReportStyle) -> Text {
-    let (run, remedies, locale) = (answer.run, answer.remedies, style.locale);
+    let (run, locale) = (answer.run, style.locale);
     let words = AnswerWords::new(answer, locale);
     let mut text = Text::new();
     if is_long_run(run.view.setup()) {
@@ -119,11 +107,11 @@ pub fn report_end(answer: &RunAnswer<'_>, caveat: Text, style: ReportStyle) -> T
     } else {
         let omitted = if style.details { SortedSet::new() } else { repeated_calls(run) };
         let losses = &answer.losses;
-        if let Some(tables) = losses_text(losses, remedies, &omitted, locale) {
+        if let Some(tables) = losses_text(losses, &omitted, locale) {
             text.section(&say!(locale, "report-losses"));
             text.append(tables);
         }
-        append_delays(&mut text, losses, &losses.delays(None), remedies, locale);
+        append_delays(&mut text, losses, &losses.delays(None), locale);
     }
     if let Some(placement) = &run.placement {
         text.section(&say!(locale, "report-placement", task = placement.task));
@@ -180,7 +168,7 @@ fn closing_sections(words: &AnswerWords<'_>, caveat: Text, style: ReportStyle) -
         sections.push(Section::titled(Topic::Failures, say!(locale, "report-invariants"), violations(run)));
     }
     let mut ending = vec![Section::new(Topic::Caveats, vec![Block::Gap, Block::Prose(caveat)])];
-    ending.extend(verdict_sections(run, None, locale));
+    ending.extend(verdict_sections(run, None, words.locale));
     if !is_long_run(run.view.setup()) {
         sections.extend(summary_sections(words, style));
     }

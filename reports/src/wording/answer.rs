@@ -1,6 +1,7 @@
 //! The answer of a run in words: its first sentence, and a block for each finding.
 mod costs;
 mod events;
+mod exposure;
 mod fixes;
 mod incidents;
 mod reasons;
@@ -44,7 +45,13 @@ impl<'a> AnswerWords<'a> {
         let mut names: SortedSet<&str> = objects.names().hosts().map(|(_, name)| name).collect();
         names.extend(objects.services().map(|(_, service)| service.name.as_str()));
         names.extend(answer.run.view.setup().traffic.iter().map(|source| source.service.as_str()));
-        AnswerWords { answer, recording, locale, names, remarks: OnceCell::new() }
+        AnswerWords {
+            answer,
+            recording,
+            locale: locale.in_units(answer.input.time_unit),
+            names,
+            remarks: OnceCell::new(),
+        }
     }
 
     /// What a reader needs to know first, in a sentence or two that begin in lower case.
@@ -75,10 +82,17 @@ impl<'a> AnswerWords<'a> {
                 say!(locale, "answer-no-service")
             }
             Lead::Calm => match self.warnings().len() {
+                0 if self.has_replaced_tasks() => say!(locale, "answer-never-any-down"),
                 0 => say!(locale, "answer-calm"),
                 count => say!(locale, "answer-calm-with-warnings", count),
             },
         })
+    }
+
+    /// True if replicas were missing for a moment, as in an update.
+    fn has_replaced_tasks(&self) -> bool {
+        let mut histories = self.answer.services.iter().flat_map(|row| &row.history);
+        histories.any(|history| history.changes.iter().any(|(_, counts)| counts.lost > 0))
     }
 
     /// `web ran on 5 of 6 replicas for 15.9 s, after worker-2 crashed. It was never down.`
@@ -151,11 +165,6 @@ impl<'a> AnswerWords<'a> {
         Some((say!(self.locale, "answer-without", is_fault, count), false))
     }
 
-    /// A recovery as a sentence: when it began, and where its time went.
-    pub(crate) fn recovery_story(&self, recovery: &Recovery) -> String {
-        self.sentence(&self.obstacles().recovery(recovery, true))
-    }
-
     /// The block of a finding.
     pub(crate) fn finding(&self, finding: &Finding, emphasis: Emphasis) -> display::Finding {
         let locale = self.locale;
@@ -163,14 +172,12 @@ impl<'a> AnswerWords<'a> {
         let (main, others) = costs.split_at(costs.len().min(1));
         let headline =
             say!(locale, "answer-headline", cost = locale.conjoin(main), after = self.triggers(finding));
-        let mut why = Vec::new();
+        let mut why =
+            finding.failed_commands.first().map(|command| self.refusal(command)).unwrap_or_default();
         for reason in &finding.reasons {
             why.extend(self.reason(reason, finding));
         }
         why.extend(self.detail(finding));
-        if let Some(command) = finding.failed_commands.first() {
-            why.extend(self.refusal(command));
-        }
         if let Some((evidence, is_qualifier)) = self.evidence(finding) {
             why.insert(if is_qualifier { why.len().min(1) } else { why.len() }, evidence);
         }
@@ -178,7 +185,7 @@ impl<'a> AnswerWords<'a> {
             further_costs: (!others.is_empty())
                 .then(|| say!(locale, "answer-also", costs = locale.conjoin(others))),
             why,
-            fixes: self.fixes(finding),
+            fixes: self.fixes(finding).into_iter().map(|(fix, _)| fix).collect(),
             ..display::Finding::in_locale(finding.severity, self.capitalized(&headline), locale)
         }
     }

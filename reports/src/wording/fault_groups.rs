@@ -126,7 +126,7 @@ fn heal_headline(healed: Healed, links: &Links, locale: Locale) -> String {
 
 /// The links from each place of one side to each place of the other.
 pub(crate) struct Links {
-    pub(super) near: Vec<String>,
+    pub(crate) near: Vec<String>,
     pub(super) far: Vec<String>,
     pub(super) one_way: bool,
     /// True if the far side has all other hosts.

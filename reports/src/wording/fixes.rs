@@ -22,7 +22,7 @@ pub fn fix_sentence(steps: &[FixStep], locale: Locale) -> String {
         first = say!(locale, "fix-last", first, last);
     }
     // A clause in English begins with its verb. In other languages it may begin with a name.
-    if locale == Locale::ENGLISH {
+    if locale.is_english() {
         first[..1].make_ascii_uppercase();
     }
     say!(locale, "fix-sentence", clauses = first)
@@ -59,6 +59,7 @@ fn clause(action: &FixAction, locale: Locale) -> String {
             say!(locale, "fix-promote", nodes = locale.conjoin(nodes), count = nodes.len())
         }
         FixAction::Demote(nodes) => say!(locale, "fix-demote", nodes = locale.conjoin(nodes)),
+        FixAction::Wait(pause) => say!(locale, "fix-wait", time = duration(*pause, locale)),
         FixAction::Activate(node) => say!(locale, "fix-activate", node),
         FixAction::LabelNode { node, label } => say!(locale, "fix-label-node", node, label),
         FixAction::Command(command) => say!(locale, "fix-command", command),
@@ -87,6 +88,7 @@ fn of_service(service: &str, fix: &ServiceFix, locale: Locale) -> String {
         }
         ServiceFix::Constraint { old, new: None } => say!(locale, "fix-remove-constraint", service, old),
         ServiceFix::Constraint { old: None, new } => say!(locale, "fix-add-constraint", service, new),
+        ServiceFix::Spread(label) => say!(locale, "fix-spread", service, label),
         ServiceFix::TraefikNetwork(network) => say!(locale, "fix-traefik-network", service, network),
         ServiceFix::TraefikPort(port) => say!(locale, "fix-traefik-port", service, port),
         ServiceFix::Label(label) => say!(locale, "fix-label", service, label),

@@ -7,6 +7,7 @@ pub mod strict;
 mod value;
 
 pub use self::value::{AsValue, Value};
+use crate::analysis::run::TimeUnit;
 
 /// A language with the texts of its files.
 struct Language {
@@ -45,11 +46,11 @@ static LANGUAGES: [Language; 2] = [
 /// ```
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
-pub struct Locale(usize);
+pub struct Locale(usize, TimeUnit);
 
 impl Locale {
     /// The language of all functions that take no `Locale`.
-    pub const ENGLISH: Locale = Locale(0);
+    pub const ENGLISH: Locale = Locale(0, TimeUnit::Seconds);
 
     /// The language of a code such as `ko`, `ko-KR` or `ko_KR.UTF-8`. None if reports do not have it.
     #[must_use]
@@ -60,7 +61,21 @@ impl Locale {
 
     /// All languages, English first.
     pub fn all() -> impl Iterator<Item = Locale> {
-        (0..LANGUAGES.len()).map(Locale)
+        (0..LANGUAGES.len()).map(|language| Locale(language, TimeUnit::Seconds))
+    }
+
+    /// The same language, in which times have this as their largest unit.
+    #[must_use]
+    pub fn in_units(self, unit: TimeUnit) -> Locale {
+        Locale(self.0, unit)
+    }
+
+    pub(crate) fn time_unit(self) -> TimeUnit {
+        self.1
+    }
+
+    pub(crate) fn is_english(self) -> bool {
+        self.0 == Locale::ENGLISH.0
     }
 
     /// Its code: `en`, `ko`.
@@ -82,7 +97,7 @@ impl Locale {
     /// The translation of a sentence whose English is in the code. Every other language should have it.
     pub(crate) fn translation(self, key: &str, values: &[(&str, Value<'_>)]) -> Option<String> {
         let sentence = self.find_with(key, values);
-        if sentence.is_none() && self != Locale::ENGLISH {
+        if sentence.is_none() && !self.is_english() {
             strict::report(self.code(), key, &"it is missing");
         }
         sentence

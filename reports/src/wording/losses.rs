@@ -1,16 +1,15 @@
-//! Lost requests in words: a table for each reason, with what prevents them.
+//! Lost requests in words: a table for each reason.
 mod delays;
 mod description;
 mod ongoing;
-mod remedy;
 
 use sim_core::kernel::SortedSet;
 use sim_core::model::FactId;
 
 pub(crate) use self::delays::{append_delays, rise_text};
 pub(crate) use self::ongoing::{answered, overdue};
-pub(crate) use self::remedy::drawbacks_text;
-use crate::analysis::losses::{LossKey, Losses, LostRequests, Reason, Remedy};
+
+use crate::analysis::losses::{LossKey, Losses, LostRequests, Reason};
 use crate::analysis::updates::ServiceUpdate;
 use crate::say;
 use crate::wording::locale::Locale;
@@ -18,14 +17,9 @@ use crate::wording::table::Table;
 use crate::wording::text::{Text, Tone};
 use crate::wording::words::cause_name;
 
-/// For each reason, a table of the lost requests followed by what prevents them. It lacks the rows whose facts are all
+/// For each reason, a table of the lost requests . It lacks the rows whose facts are all
 /// `omitted`, unless it would have no others. None if nothing was lost.
-pub(crate) fn losses_text(
-    losses: &Losses<'_>,
-    remedies: &[Remedy],
-    omitted: &SortedSet<FactId>,
-    locale: Locale,
-) -> Option<Text> {
+pub(crate) fn losses_text(losses: &Losses<'_>, omitted: &SortedSet<FactId>, locale: Locale) -> Option<Text> {
     let is_told =
         |(_, loss): &&(LossKey, LostRequests)| loss.facts.iter().any(|fact| !omitted.contains(fact));
     let mut text = Text::new();
@@ -41,7 +35,6 @@ pub(crate) fn losses_text(
         if let Some(line) = losses.cause(reason).evidence_below(count, locale) {
             text.line(Tone::Faint, format!("    {line}"));
         }
-        losses.advice_lines(reason, remedies, &mut text, locale);
     }
     let unlisted = losses.unlisted();
     if unlisted > 0 {

@@ -8,6 +8,7 @@ use sim_core::metrics::obstacles::{
 use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::{Recording, Store};
 
+use crate::analysis::run::TimeUnit;
 use crate::analysis::setbacks::{has_exited_cleanly, stuck_at};
 use crate::wording::locale::Locale;
 use crate::{Run, say};
@@ -181,11 +182,13 @@ pub(crate) fn segments(breakdown: &Breakdown, locale: Locale) -> Vec<Segment> {
     parts
 }
 
-/// `5.0 s`, or from an hour on `2 h 3 min`.
-pub(crate) fn tenths(time: SimDuration, locale: Locale) -> String {
+/// `5.0 s`, or `2 h 3 min` from an hour on. If the scenario counts in minutes, that form begins at two minutes.
+#[must_use]
+pub fn tenths(time: SimDuration, locale: Locale) -> String {
     let tenths = (time + PART_MIN).as_millis() / 100;
     match tenths {
         0 => locale.short_span(time),
+        1_200.. if locale.time_unit() > TimeUnit::Seconds => locale.rounded_span(time),
         1..36_000 => say!(locale, "time-seconds", number = format!("{}.{}", tenths / 10, tenths % 10)),
         _ => locale.rounded_span(time),
     }

@@ -3,7 +3,7 @@
 use sim_core::kernel::decimal::decimal;
 use sim_core::kernel::{SimDuration, SimTime};
 
-use crate::analysis::run::DAY;
+use crate::analysis::run::{DAY, TimeUnit};
 use crate::say;
 use crate::wording::locale::Locale;
 
@@ -68,7 +68,7 @@ pub fn rounded_span(span: SimDuration) -> String {
 impl Locale {
     /// [`short`] in a sentence, or `day 41 03:12:07`.
     pub(crate) fn time(self, time: SimTime) -> String {
-        self.after_first_day(time).unwrap_or_else(|| self.with_unit(&short(time)))
+        self.after_first_day(time).unwrap_or_else(|| self.in_largest_units(time.as_nanos() / 1_000_000, 3))
     }
 
     /// [`seconds`] in a sentence, or `day 41 03:12:07`.
@@ -79,7 +79,7 @@ impl Locale {
     /// A time of the answer, rounded to a tenth of a second: `30 s`, `45.9 s`, or `day 41 03:12`.
     pub(crate) fn moment(self, time: SimTime) -> String {
         if time < SimTime::ZERO + DAY {
-            self.with_unit(&decimal(in_tenths(time), 1))
+            self.in_largest_units(in_tenths(time), 1)
         } else {
             self.day_and_minute(time)
         }
@@ -88,11 +88,27 @@ impl Locale {
     /// Like [`moment`](Self::moment), with a decimal even if that is zero, so that times are aligned.
     pub(crate) fn column_time(self, time: SimTime) -> String {
         let tenths = in_tenths(time);
-        if time < SimTime::ZERO + DAY {
+        if time < SimTime::ZERO + DAY && self.time_unit() == TimeUnit::Seconds {
             self.with_unit(&format!("{}.{}", tenths / 10, tenths % 10))
         } else {
-            self.day_and_minute(time)
+            self.moment(time)
         }
+    }
+
+    /// Seconds with so many decimal places, in the units of the scenario: `4032.5 s`, `67 min 12.5 s` or `1 h 7 min 12.5 s`.
+    fn in_largest_units(self, mut amount: u64, places: u32) -> String {
+        let mut parts = Vec::new();
+        for (unit, seconds, key) in
+            [(TimeUnit::Hours, 3_600, "span-hours"), (TimeUnit::Minutes, 60, "span-minutes")]
+        {
+            let size = seconds * 10_u64.pow(places);
+            if self.time_unit() >= unit && amount >= size {
+                parts.push(say!(self, key, count = (amount / size).to_string()));
+                amount %= size;
+            }
+        }
+        parts.extend((amount > 0 || parts.is_empty()).then(|| self.with_unit(&decimal(amount, places))));
+        parts.join(" ")
     }
 
     fn after_first_day(self, time: SimTime) -> Option<String> {

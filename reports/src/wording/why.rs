@@ -49,7 +49,8 @@ pub use self::subject::UnknownSubject;
 use self::summary::Summary;
 use crate::analysis::answer::RunAnswer;
 use crate::analysis::blame::{Harm, HarmKind, is_misconfigured};
-use crate::analysis::losses::{Losses, Remedy};
+use crate::analysis::losses::Losses;
+use crate::analysis::remedy::Remedy;
 use crate::analysis::subject_facts::{facts_about, link_faults};
 use crate::analysis::subject_impact::SubjectImpact;
 use crate::analysis::task_ends::unrequested_ends;
@@ -175,12 +176,6 @@ impl<'a> Answer<'a> {
         &self.summary.conclusions
     }
 
-    /// True if the text lists lost requests.
-    #[must_use]
-    pub fn lists_losses(&self) -> bool {
-        matches!(self.subject, Subject::Traffic(_))
-    }
-
     /// Adds the changes that were tried against lost requests and incidents.
     #[must_use]
     pub fn with_remedies(self, remedies: &'a [Remedy]) -> Self {
@@ -259,15 +254,15 @@ impl<'a> Answer<'a> {
     /// Appends the sections on the lost and the late requests of a source.
     fn append_losses(&self, source: TrafficId, text: &mut Text) {
         let locale = self.narrator.locale;
-        let Some(RunAnswer { losses, remedies, .. }) = &self.of_run else { return };
+        let Some(RunAnswer { losses, .. }) = &self.of_run else { return };
         // A delay can be a side effect of what other sources have lost.
         let delays = losses.delays(Some(source));
         let losses = losses.only(source);
-        if let Some(lost) = losses_text(&losses, remedies, &SortedSet::new(), locale) {
+        if let Some(lost) = losses_text(&losses, &SortedSet::new(), locale) {
             text.section(&say!(locale, "report-losses"));
             text.append(lost);
         }
-        append_delays(text, &losses, &delays, remedies, locale);
+        append_delays(text, &losses, &delays, locale);
     }
 
     /// For a task that the scheduler has considered, where to see how it ranked the nodes.

@@ -4,6 +4,7 @@ use super::{
     TrafficCondition, When,
 };
 use crate::error::Location;
+use sim_core::kernel::SimTime;
 
 /// An expectation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -100,4 +101,6 @@ pub struct Judgement {
     pub because: Option<String>,
     /// The result.
     pub verdict: Verdict,
+    /// The time of the observation for which it has failed.
+    pub failed_at: Option<SimTime>,
 }

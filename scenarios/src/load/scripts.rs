@@ -1,5 +1,4 @@
 //! Plays the scripts of a scenario: the step between reading and running. What they do becomes a part of the set-up.
-use sim_core::model::setup::fault_plan::FaultPlan;
 use std::sync::Arc;
 
 use reports::locale::Locale;
@@ -114,19 +113,6 @@ pub(crate) fn played_with(mut setup: Arc<Setup>, seed: u64) -> Arc<Setup> {
         return setup;
     }
     Player::repeating(&setup, seed, Wording::default()).map_or(setup, |player| Arc::new(player.setup()))
-}
-
-/// Aims the faults with `host_of` again, after a change that can place the tasks elsewhere.
-pub(crate) fn aim_again(setup: &mut Setup, seed: u64) {
-    let aims_at_tasks =
-        FaultPlan::of(setup).is_some_and(|plan| plan.of_leader.iter().any(|outage| outage.task.is_some()));
-    if !aims_at_tasks {
-        return;
-    }
-    match Player::repeating(setup, seed, Wording::default()) {
-        Some(player) => *setup = player.setup(),
-        None => generated::generate(setup, seed),
-    }
 }
 
 fn play(Unplayed { scenario, scripts }: &Unplayed, client: &Client<'_>) -> Player {

@@ -194,7 +194,8 @@ pub(super) fn service(reader: &mut Reader<'_>, known: &SortedSet<String>, name: 
 }
 
 /// The entries with these indices, in this order. The end of a fault must come with its beginning.
-pub(crate) fn selected(timeline: &[TimelineEntry], order: &[usize]) -> Vec<TimelineEntry> {
+#[must_use]
+pub fn selected(timeline: &[TimelineEntry], order: &[usize]) -> Vec<TimelineEntry> {
     let new_indices: BTreeMap<usize, usize> =
         order.iter().enumerate().map(|(new_index, index)| (*index, new_index)).collect();
     let moved = |index: &usize| {

@@ -2,17 +2,18 @@
 //! once its cluster has settled for good.
 use std::sync::Arc;
 
+use sim_core::model::{ExplainRequest, Explanation};
 use sim_core::record::Keep;
 
 use super::progress::{RunState, ScenarioRun};
-use super::{RunObserver, RunOptions, RunOutcome};
-use crate::Scenario;
+use super::{NoRunObserver, RunObserver, RunOptions, RunOutcome};
 use crate::budget::{Share, work};
+use crate::{Scenario, generated};
 
-/// Maximum number of runs for ties. They miss an outcome that has a probability of 20 % in one of 200 cases.
-const TIE_RUNS_MAX: u64 = 24;
+/// Maximum number of runs with other seeds. They miss an outcome that has a probability of 20 % in one of 90 cases.
+const TIE_RUNS_MAX: u64 = 20;
 /// Maximum number of runs for causes and advice together.
-const RUNS_MAX: u64 = 100;
+const RUNS_MAX: u64 = 150;
 /// How many times the work of the first run a run for causes or advice may take.
 const WORK_GROWTH: u64 = 2;
 /// Such a run may take so much work in any case.
@@ -21,7 +22,7 @@ const SMALL_WORK: u64 = 100_000;
 /// What further runs are for.
 #[derive(Clone, Copy, Debug)]
 pub enum Purpose {
-    /// Runs that resolve ties in other ways.
+    /// Runs with other seeds, which show how much of the outcome is chance.
     Ties,
     /// Runs without some commands and faults, to find the cause of a loss.
     Causes,
@@ -36,7 +37,7 @@ impl Purpose {
         let causes_and_advice = RUNS_MAX.min(Share::CausesAndAdvice.runs(first_work));
         (match self {
             Purpose::Ties => TIE_RUNS_MAX.min(Share::Ties.runs(first_work)),
-            Purpose::Causes => causes_and_advice.div_ceil(2),
+            Purpose::Causes => causes_and_advice.div_ceil(2).min(RUNS_MAX / 3),
             Purpose::Advice => causes_and_advice,
         }) as usize
     }
@@ -80,6 +81,36 @@ impl Purpose {
         }
         Some(run.finish())
     }
+}
+
+/// A scenario whose set-up may have been edited, as it would be read from an edited file: with its own seed for the number 0, and
+/// else with a later seed.
+#[must_use]
+pub fn variant(scenario: &Scenario, number: u64) -> Scenario {
+    let mut variant = scenario.clone();
+    if variant.setup.shell.is_some() {
+        // Another seed would play the scripts again, without the edits. So only the ties differ.
+        variant.setup.tie_seed = variant.setup.tie_seed.wrapping_add(number);
+    } else {
+        // An edit can move the leader or the task that a fault aims at.
+        variant.seed = variant.seed.wrapping_add(number);
+        generated::generate(&mut variant.setup, variant.seed);
+    }
+    variant
+}
+
+/// Runs a scenario again, and returns what the scheduler has recorded about the tasks of some services.
+pub(crate) fn decisions(
+    scenario: &Scenario,
+    services: impl Iterator<Item = String>,
+    first_work: u64,
+) -> Vec<Explanation> {
+    let mut state = start(scenario, Keep::Nothing);
+    for service in services {
+        state.cluster.parts_mut().0.explain(ExplainRequest { service, slot: None });
+    }
+    let outcome = Purpose::Causes.finish(state, first_work, &mut NoRunObserver);
+    outcome.map(|outcome| outcome.simulation.explanations().to_vec()).unwrap_or_default()
 }
 
 /// A run at time zero.

@@ -204,8 +204,9 @@ impl Judge {
                 let reason = Reason::new(words!("untested-expectation", reason = problem), fix);
                 gaps.push(reason.about(UntestedKind::Expectation, "", at.line));
             }
+            let failed_at = tracker.unmet().map(|unmet| unmet.at);
             let (verdict, seen) = tracker.verdict();
-            judgements.push(Judgement { at, expected, seen: seen.say(locale), because, verdict });
+            judgements.push(Judgement { at, expected, seen: seen.say(locale), because, verdict, failed_at });
         }
         gaps.extend(not_reached(&judgements, until));
         gaps.extend(untested::controllers::gaps(&scenario.controllers, controllers));

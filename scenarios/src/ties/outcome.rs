@@ -141,12 +141,6 @@ impl Outcome {
         if reads_facts { Keep::Facts } else { Keep::Nothing }
     }
 
-    /// True if no aspect of another kind is more important than this one. All that happens to services is one kind.
-    pub(super) fn has_none_above(&self, aspect: &Aspect) -> bool {
-        let is_above = |first: &Aspect| first.kind() != aspect.kind() && !matches!(first, Aspect::Running(_));
-        !self.0.keys().next().is_some_and(is_above)
-    }
-
     /// The aspects in which another run differs, each with a clause that says what happens there.
     pub(super) fn differences(&self, scenario: &Scenario, other: &RunOutcome) -> SortedMap<Aspect, Words> {
         let states = States::new(scenario, other);

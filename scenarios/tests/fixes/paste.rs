@@ -6,13 +6,14 @@ use super::tree::{Content, Node};
 use super::{Files, SCENARIO};
 
 /// The tables that edits set keys in, each with the keys that belong there.
-const TABLES: [(&str, &[&str]); 8] = [
+const TABLES: [(&str, &[&str]); 9] = [
     ("services.*", &["deploy", "healthcheck", "networks", "ports", "stop_grace_period"]),
     ("networks.*", &["ipam"]),
     ("cluster", &["settings"]),
     ("images.*", &["health", "ignores_stop", "on_stop", "proxy", "stop"]),
     ("images.*.proxy.routes.*", &["to"]),
     ("images.*.server.calls.*", CLIENT_KEYS),
+    ("timeline.*", &["at"]),
     ("timeline.*.traffic", CLIENT_KEYS),
     ("timeline.*.fault", &["port"]),
 ];
@@ -312,7 +313,12 @@ fn set_flags(command: &mut Vec<String>, text: &str) -> Option<()> {
 fn setting_of(flag: &str, value: &str) -> Option<String> {
     let value = unquoted(value);
     match flag {
-        "--constraint" | "--constraint-add" | "--network" | "--network-add" => None,
+        "--constraint"
+        | "--constraint-add"
+        | "--network"
+        | "--network-add"
+        | "--placement-pref"
+        | "--placement-pref-add" => None,
         "-l" | "--label" | "--label-add" => Some(format!("label {}", value.split('=').next()?)),
         "-p" | "--publish" | "--publish-add" => {
             let published = value.split(',').find_map(|field| field.strip_prefix("published="));

@@ -165,7 +165,8 @@ impl fmt::Display for SimDuration {
 
 impl SimTime {
     /// The last multiple of `step` that is not after this time.
-    pub(crate) fn rounded_down(self, step: SimDuration) -> SimTime {
+    #[must_use]
+    pub fn rounded_down(self, step: SimDuration) -> SimTime {
         SimTime(self.0 - self.0 % step.0)
     }
 

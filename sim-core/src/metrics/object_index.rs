@@ -406,7 +406,7 @@ impl ObjectIndex {
     }
 
     /// The services that have had a name, in id order.
-    pub(super) fn namesakes(&self, name: &str) -> impl Iterator<Item = ServiceId> {
+    pub fn namesakes(&self, name: &str) -> impl Iterator<Item = ServiceId> {
         self.namesakes.get(name).into_iter().flat_map(|ids| ids.iter().copied())
     }
 

@@ -260,7 +260,8 @@ impl Fault {
 
     /// True if this ends an earlier fault of the same host or link: as its repair, or by emptying a full disk.
     #[expect(clippy::wildcard_enum_match_arm, reason = "other repairs end one kind of fault")]
-    pub(crate) fn ends(&self, earlier: &Fault) -> bool {
+    #[must_use]
+    pub fn ends(&self, earlier: &Fault) -> bool {
         if let (Fault::LoseDisk { .. }, Fault::DiskFull { .. }) = (self, earlier) {
             return true;
         }

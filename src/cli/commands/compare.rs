@@ -10,6 +10,7 @@ use sim_core::model::setup::Ties;
 use sweeps::assumptions::{assumption_lines, merged_sentences, run_length};
 use sweeps::comparison::results_comparison;
 use sweeps::loss::loss_comparison;
+use sweeps::outages::timelines;
 use sweeps::sites::long_run_sites;
 use sweeps::untested::UntestedRuns;
 use sweeps::{MIN_SAMPLES, Runner, Varied};
@@ -20,6 +21,9 @@ use crate::failure::CliError;
 use crate::source::names::{self, NamedStack};
 use crate::source::{Input, Loader, StackOptions};
 use crate::{ExitStatus, output, parallel, progress};
+
+/// The width of the timelines in a wide terminal.
+const DRAWING_COLUMNS_MAX: usize = 100;
 
 /// One of the two sides: a scenario, and what is changed in it.
 struct Side<'a> {
@@ -82,6 +86,15 @@ pub(crate) fn run(arguments: &CompareArguments) -> Result<ExitStatus, CliError> 
     let names = sides.each_ref().map(|side| side.changes.unwrap_or(side.file));
     let results = [run(&runners[0])?, run(&runners[1])?];
     output::print_blocks(&results_comparison(names, results.each_ref()))?;
+    if let [Some(first), Some(second)] = runners.each_ref().map(Runner::first_scenario) {
+        let rows = results.each_ref().map(|side| &side.rows[..]);
+        output::print_blocks(&timelines(
+            names,
+            [first, second],
+            rows,
+            output::width().min(DRAWING_COLUMNS_MAX),
+        ))?;
+    }
 
     let gates = arguments.verdict.gates(RunPurpose::Exploration);
     let fails_for_harm = results.iter().any(|side| side.fails(Gates { untested: false, ..gates }));

@@ -310,9 +310,8 @@ fn run_one(
         }
     }
     if let Some(file) = &job.checks_ties {
-        let effects =
-            ties::run_draws(TieCheck::new(scenario, &outcome, Scope::Expectations), ties::Wanted::Line);
-        let line = effects.line(&format!("swarm-sim run {file} --seed {}", scenario.seed));
+        let effects = ties::run_draws(TieCheck::new(scenario, &outcome, Scope::Expectations));
+        let line = effects.line(&format!("swarm-sim run {file}"));
         if !line.is_empty() {
             text.plain("  ");
             text.append(line);

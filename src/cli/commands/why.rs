@@ -182,12 +182,9 @@ fn under_swarm(
     Ok(why_with(&run, subject, arguments.lang, derive).map(|answer| {
         let scope = Scope::Subject(answer.subject());
         let check = (!arguments.no_tie_check).then(|| TieCheck::new(scenario, &outcome, scope));
-        let wanted = if arguments.format == Format::Json { ties::Wanted::All } else { ties::Wanted::Line };
-        let (ties, remedies) = ties::effects_beside(check, wanted, || match arguments.format {
-            Format::Text if !arguments.no_advice && (answer.lists_losses() || answer.lists_incidents()) => {
-                advice::remedies(scenario, &outcome)
-            }
-            Format::Text | Format::Json => Vec::new(),
+        let wants_fixes = !arguments.no_advice && answer.lists_incidents();
+        let (ties, remedies) = ties::effects_beside(check, || {
+            if wants_fixes { advice::remedies(scenario, &outcome) } else { Vec::new() }
         });
         let answer = answer.with_remedies(&remedies);
         if arguments.format == Format::Json {

@@ -24,7 +24,7 @@ enum Kind<'a> {
 }
 
 /// Adds to a run, which must have kept its facts, the further runs that its reports need to check its causes. They take at most half
-/// of the budget, and [`search`](super::search()) gets the rest. `run` calls a function for each of
+/// of the budget, and the search for fixes gets the rest. `run` calls a function for each of
 /// some forks, and leaves out the runs that do not count.
 pub fn check_causes(
     scenario: &Scenario,

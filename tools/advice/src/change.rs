@@ -207,6 +207,12 @@ pub enum Change {
     /// A network is created with another subnet.
     #[expect(missing_docs, reason = "`network` and `subnet` explain themselves")]
     Subnet { network: String, subnet: Subnet },
+    /// Steps of the timeline wait so much longer.
+    Wait(SimDuration),
+    /// Changes that only work together.
+    Several(Vec<Change>),
+    /// Tasks are spread over the values of a label, such as `node.labels.zone`.
+    Spread(String),
     /// A further command, without `docker`.
     #[expect(missing_docs, reason = "`line` and `at` explain themselves")]
     Command { line: String, at: SimTime },
@@ -252,10 +258,11 @@ impl Change {
                 | Change::Described(_)
                 | Change::Constraint { .. }
                 | Change::RegistryAuth
+                | Change::Spread(_)
         )
     }
 
-    /// The change in words that can follow "avoidable with". `service` names what it concerns.
+    /// The change in a few words. `service` names what it concerns.
     pub(super) fn text(&self, syntax: Syntax, service: Option<&str>) -> String {
         let text = match self {
             Change::Settings(settings) => {
@@ -294,6 +301,13 @@ impl Change {
             Change::Command { line, at } => {
                 format!("`docker {line}` at {} s", at.since(SimTime::ZERO).as_secs())
             }
+            Change::Wait(pause) => format!("{} s more between the steps", pause.as_secs()),
+            Change::Several(changes) => reports::phrases::joined(
+                &Vec::from_iter(changes.iter().map(|change| change.text(syntax, None))),
+                "and",
+            ),
+            Change::Spread(label) if syntax == Syntax::Flags => format!("--placement-pref spread={label}"),
+            Change::Spread(label) => format!("deploy.placement.preferences: [spread: {label}]"),
             Change::OpenPort(port) => format!("port {} open between the nodes", port.number()),
             Change::LetThrough(packets) => format!("{} open between the nodes", packets.name()),
             Change::OpenPorts(ports) => {

@@ -6,15 +6,15 @@ use std::sync::{Arc, OnceLock};
 
 use reports::analysis::profile::{Profile, Withheld};
 use scenarios::profile::Profiles;
-use sim_core::kernel::{SimDuration, SortedMap};
+use sim_core::kernel::{SimDuration, SimTime, SortedMap};
 use sim_core::model::command::created::created_services;
 use sim_core::model::command::{
     ClientWait, DockerCommand, ServiceCommand, ServiceCreate, SpecChange, StackCommand, StackDeploy,
 };
 use sim_core::model::setup::by_image::{find_by_image, image_key};
-use sim_core::model::setup::{ImageProfile, ImageSetup, OnStop, Setup, Stimulus, Traffic};
+use sim_core::model::setup::{ImageProfile, ImageSetup, OnStop, Setup, Stimulus, TimelineEntry, Traffic};
 use sim_core::model::spec::ContainerSpec;
-use sim_core::model::{HostId, ObjectId, PublishMode, ServiceMode, ServiceSpec, TrafficId};
+use sim_core::model::{FailureAction, HostId, ObjectId, PublishMode, ServiceMode, ServiceSpec, TrafficId};
 
 use super::change::{Change, Setting, Syntax};
 use super::evidence::Evidence;
@@ -44,6 +44,10 @@ pub struct Draft {
     pub(super) has_final_replicas: bool,
     /// Where the tasks of the service were in a run.
     pub(super) placement: Placement,
+    /// Which of its values the next rule takes.
+    pub(super) variant: usize,
+    /// The entries of the timeline that a rule has delayed, each with its new time.
+    pub(super) moved: Vec<(TimelineEntry, SimTime)>,
     /// The profile of the service before any edit, once it is needed. None if nothing defines the service.
     profile: OnceLock<Option<Profile>>,
 }
@@ -72,6 +76,8 @@ impl Draft {
             overrules_commands: false,
             has_final_replicas: false,
             placement: Placement::default(),
+            variant: 0,
+            moved: Vec::new(),
             profile: OnceLock::new(),
         }
     }
@@ -189,9 +195,12 @@ impl Draft {
             || usize::from(is_imported) + self.specs().count() > 1
     }
 
-    /// True if a command rolls the service back.
+    /// True if a command rolls the service back, or a failed update would.
     pub(super) fn is_rolled_back(&self) -> bool {
-        self.commands().any(|command| {
+        let rolls_back = |spec: &ServiceSpec| {
+            spec.update.is_some_and(|update| update.failure_action == FailureAction::Rollback)
+        };
+        self.is_updated() && self.versions().any(rolls_back) || self.commands().any(|command| {
             matches!(command, DockerCommand::Service(ServiceCommand::Rollback { service, .. }) if *service == self.service)
         })
     }
@@ -458,8 +467,8 @@ fn is_same_flag(left: &SpecChange, right: &SpecChange) -> bool {
         | (SpecChange::Rollback(left), SpecChange::Rollback(right)) => {
             discriminant(left) == discriminant(right)
         }
-        // Constraints add up.
-        (SpecChange::Constraints { .. }, _) => false,
+        // Constraints and preferences add up.
+        (SpecChange::Constraints { .. } | SpecChange::Preferences { .. }, _) => false,
         _ => discriminant(left) == discriminant(right),
     }
 }

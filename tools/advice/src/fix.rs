@@ -9,6 +9,7 @@ mod definition;
 mod programs;
 mod services;
 mod settings;
+mod timeline;
 
 use reports::analysis::fix::{Edit, EditKind, FixAction, FixStep, ServiceFix, Trend};
 use reports::analysis::places::Place;
@@ -20,8 +21,8 @@ use sim_core::model::Setup;
 
 use crate::draft::Draft;
 
-/// The steps that lead from a scenario to its draft.
-pub(crate) fn steps(original: &Scenario, draft: &Draft) -> Vec<FixStep> {
+/// The steps that lead from a scenario to its draft. None if the user's files cannot say that.
+pub(crate) fn steps(original: &Scenario, draft: &Draft) -> Option<Vec<FixStep>> {
     let comparison =
         Comparison { old: &original.setup, new: &draft.setup, draft, map: SourceMap::of(original) };
     let mut steps = Steps::default();
@@ -29,10 +30,11 @@ pub(crate) fn steps(original: &Scenario, draft: &Draft) -> Vec<FixStep> {
     programs::compare(&comparison, &mut steps);
     clients::compare(&comparison, &mut steps);
     cluster::compare(&comparison, &mut steps);
+    timeline::compare(&comparison, &mut steps)?;
     for step in &mut steps.0 {
         step.edits = Edit::joined(&step.edits);
     }
-    steps.0
+    Some(steps.0)
 }
 
 /// A set-up before and after the rules of a trial.

@@ -221,7 +221,7 @@ fn for_obstacle(obstacle: Obstacle) -> Repairs {
         Obstacle::OutOfMemory { .. } => row(&[replicas::HIGHER_MEMORY_LIMIT], "repair-memory-limit"),
         Obstacle::UnusableData { is_locked: true } => row(&[updates::STOP_FIRST], "repair-locked-data"),
         Obstacle::UnusableData { is_locked: false } => row(&[], "repair-unusable-data"),
-        Obstacle::Hangs => row(&[programs::HEALTH_CHECK], "repair-hangs"),
+        Obstacle::Hangs => only_rules(&[programs::HEALTH_CHECK, programs::QUICKER_CHECK]),
         Obstacle::NoTask
         | Obstacle::Scheduling
         | Obstacle::NetworkJoin
@@ -245,7 +245,7 @@ fn for_anomaly(problem: AnomalyProblem) -> Repairs {
         AnomalyProblem::OldGracePeriod => row(&[], "repair-old-grace-period"),
         AnomalyProblem::IgnoredSignal => row(&[], "repair-stop-signal"),
         AnomalyProblem::RepeatedWork => row(&[], "repair-repeated-work"),
-        AnomalyProblem::UnfinishedWork => row(&[], "repair-unfinished-work"),
+        AnomalyProblem::UnfinishedWork => row(&[restarts::RESTART_ON_FAILURE], "repair-unfinished-work"),
         AnomalyProblem::UnstartedWork => row(&[], "repair-unstarted-work"),
         AnomalyProblem::FailedWork => row(&[], "repair-failed-work"),
         AnomalyProblem::ExitedServer => row(&[restarts::RESTART_ALWAYS], "repair-restarts"),
@@ -339,7 +339,7 @@ const FIREWALL: &[Rule] = &[
 fn for_host(problem: HostProblem) -> Repairs {
     match problem {
         HostProblem::ClosedPort => row(FIREWALL, "repair-firewall"),
-        HostProblem::Network => row(&[], "repair-link"),
+        HostProblem::Network => only_rules(&[]),
         HostProblem::NewAddress => row(&[], "repair-new-address"),
         HostProblem::NewAddressesOfManagers => row(&[], "repair-new-addresses-of-managers"),
         HostProblem::ManagersMoved => row(&[], "repair-managers-moved"),

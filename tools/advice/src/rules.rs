@@ -2,10 +2,11 @@
 //!
 //! To add a piece of advice, write a [`Rule`] in the file of its topic and give it a line in [`RULES`]. Its function
 //! checks the precondition, edits the [`Draft`] and describes the edit. `docs/appendix/advice.md` lists all rules.
-//! A rule against an obstacle also gets a place in the table in `repairs.rs`.
+//! `run` tries every rule that applies. A place in the table in `repairs.rs` lets it try the rule first, and lets `doctor` advise it.
 mod clients;
 pub(crate) mod cluster;
 pub(crate) mod network;
+pub(crate) mod pace;
 pub(crate) mod placement;
 pub(crate) mod programs;
 mod proxies;
@@ -34,6 +35,7 @@ pub static RULES: &[Rule] = &[
     updates::STOP_FIRST,
     updates::ROLL_BACK_START_FIRST,
     programs::HEALTH_CHECK,
+    programs::QUICKER_CHECK,
     proxies::VIRTUAL_IP,
     updates::ROLL_BACK_ON_FAILURE,
     programs::STOP_GRACE_PERIOD,
@@ -46,6 +48,8 @@ pub static RULES: &[Rule] = &[
     updates::HALF_AT_A_TIME,
     updates::ONE_AT_A_TIME,
     updates::UPDATE_DELAY,
+    pace::WAIT,
+    placement::SPREAD_BY_LABEL,
     replicas::SECOND_REPLICA,
     replicas::TWICE_THE_REPLICAS,
     replicas::FOUR_TIMES_THE_REPLICAS,
@@ -66,6 +70,7 @@ pub static RULES: &[Rule] = &[
     clients::NO_RETRIES,
     clients::BACKOFF,
     restarts::RESTART_ALWAYS,
+    restarts::RESTART_ON_FAILURE,
     restarts::UNLIMITED_RESTARTS,
     restarts::SHORTER_RESTART_DELAY,
     restarts::RUN_JOB_AGAIN,
@@ -89,6 +94,7 @@ pub static RULES: &[Rule] = &[
     cluster::ACTIVATE_NODE,
     cluster::DEMOTE_DEAD_MANAGERS,
     cluster::MORE_MANAGERS,
+    cluster::MANAGERS_IN_ZONES,
     cluster::LONGER_HEARTBEAT,
     cluster::DEFAULT_HEARTBEAT,
 ];
@@ -117,11 +123,11 @@ pub struct Rule {
     pub options: &'static [ServiceOption],
     /// What it can do to the data of a service.
     pub data_risk: DataRisk,
-    /// `run` tries it after these failures of requests.
+    /// `run` tries it before the others after these failures of requests.
     pub prevents: &'static [Failure],
     /// `plan` tries it against this symptom.
     pub symptom: Option<Symptom>,
-    /// True if `run` also tries it against late and slow answers.
+    /// True if `run` also tries it first against late and slow responses.
     pub(super) prevents_delays: bool,
     /// True if it changes the clients, which an operator often cannot. It is then never combined with others.
     pub(super) is_for_clients: bool,
@@ -129,6 +135,10 @@ pub struct Rule {
     pub(super) is_per_source: bool,
     /// True if it lets a program run again that has ended.
     pub(super) repeats_program: bool,
+    /// True if it adds a command before the harm begins.
+    pub(super) is_precaution: bool,
+    /// The number of values that `run` tries. The draft says which one is due.
+    pub(super) variants: usize,
     /// Its weight when fixes are ranked. Of two that help equally, the lighter one is preferred.
     pub(super) weight: usize,
     /// The message that says what a trial does not show, such as the price of the change.
@@ -182,6 +192,8 @@ impl Rule {
             is_for_clients: false,
             is_per_source: false,
             repeats_program: false,
+            is_precaution: false,
+            variants: 1,
             weight: 1,
             caveat: None,
             edit,
@@ -197,6 +209,12 @@ impl Rule {
     #[must_use]
     pub fn withheld(&self, draft: &Draft) -> Option<Withheld> {
         self.risks().find_map(|risk| draft.withheld(risk))
+    }
+
+    /// True if it changes where the tasks of a service run.
+    pub(super) fn moves_tasks(&self) -> bool {
+        self.options.contains(&ServiceOption::Replicas)
+            || matches!(self.data_risk, DataRisk::Relocation | DataRisk::Colocation)
     }
 
     /// All that it can do to a service.

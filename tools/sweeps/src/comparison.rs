@@ -14,6 +14,7 @@ use crate::metrics::{
     AVAILABILITY, DOWNTIME, FAILURE_RATE, IMPACTS, JOB_COLUMNS, Metric, REQUESTS_FAILED_THROUGH,
     TIME_TO_DETECT, TIME_TO_HEAL, UNAVAILABLE, UNHEALED, USER_REQUESTS, UTILIZATION_COLUMNS,
 };
+use crate::outages::outage_counts;
 use crate::ranking::{Advantage, Ranking, Verdict};
 use crate::results::Results;
 use crate::rows::Row;
@@ -137,6 +138,9 @@ fn comparison(names: [&str; 2], rows: Sides<'_>, ties: Option<TieRemark>) -> Vec
         }
         blocks.extend(data_harms);
     }
+    // Over months, every design has an outage.
+    blocks.extend(outage_counts(&names, rows).filter(|_| !headline.has_sites));
+
     let named = [0, 1].map(|side| Setting { name: names[side].clone(), rows: &settings[side] });
     let of_long_runs = long_runs::blocks(&named);
     blocks.extend((!of_long_runs.is_empty()).then_some(Block::Gap));

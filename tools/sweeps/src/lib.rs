@@ -16,6 +16,7 @@ mod headline;
 mod long_runs;
 pub mod loss;
 mod metrics;
+pub mod outages;
 pub mod page;
 mod parquet;
 mod ranking;

@@ -119,7 +119,9 @@ pub(crate) fn overlaps(
         for new in tasks.iter().copied() {
             let started = lifetimes.started(new).unwrap_or_default();
             running.retain(|old| history.last_end(*old).is_none_or(|end| end > started));
-            overlaps.extend(running.iter().rev().find_map(|old| history.overlap(*old, new)));
+            // Of several older containers, the one that runs on for the longest decides when the overlap ends.
+            let with_older = running.iter().filter_map(|old| history.overlap(*old, new));
+            overlaps.extend(with_older.max_by_key(|overlap| (overlap.is_lasting, overlap.period.end)));
             running.push(new);
         }
     }

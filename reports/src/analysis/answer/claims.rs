@@ -17,6 +17,10 @@ pub struct Claim {
     pub subject: ClaimSubject,
     /// One instant for a state, and from the start of the run for what is counted.
     pub period: RangeInclusive<SimTime>,
+    /// The line of the expectation.
+    pub line: usize,
+    /// True if it judges the replicas of `docker service ls`, which include tasks on nodes that are down.
+    pub counts_stopped_tasks: bool,
 }
 
 /// What an expectation can be about.
@@ -30,6 +34,15 @@ pub enum ClaimSubject {
     Traffic(TrafficId),
     /// The node of a host.
     Host(HostId),
+    /// Which tasks a node has, or which node a task has.
+    Placement {
+        /// The host of the node, or those on which the task may be.
+        hosts: Vec<HostId>,
+        /// The name of the task.
+        task: Option<String>,
+        /// The most tasks that the node may have.
+        tasks_max: u64,
+    },
     /// The managers and nodes as a whole.
     Cluster,
     /// The commands of one entry of the timeline.
@@ -38,7 +51,7 @@ pub enum ClaimSubject {
 
 impl Claim {
     /// True if a finding has harmed its subject in its period.
-    pub(crate) fn is_touched_by(&self, finding: &Finding, recording: &Recording) -> bool {
+    pub(super) fn is_touched_by(&self, finding: &Finding, recording: &Recording) -> bool {
         let end = if finding.is_lasting { recording.ended } else { finding.period.end };
         if finding.period.start > *self.period.end() || end < *self.period.start() {
             return false;
@@ -54,6 +67,7 @@ impl Claim {
                 outcomes
                     .any(|(_, outcome)| matches!(outcome, Outcome::NodesOut(hosts) if hosts.contains(host)))
             }
+            ClaimSubject::Placement { .. } => false,
             ClaimSubject::Cluster => matches!(finding.root, RootCause::NoQuorum | RootCause::NodesOut(_)),
             ClaimSubject::Commands(_) => finding.root == RootCause::NoQuorum,
         }

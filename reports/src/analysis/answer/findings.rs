@@ -6,15 +6,17 @@ use sim_core::Recording;
 use sim_core::invariants::Exception;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
 use sim_core::model::obstacle::{Obstacle, ObstacleKind, Rejection};
-use sim_core::model::{FactId, HostId, ObjectId, ServiceId, TrafficId};
+use sim_core::model::{FactId, HostId, NodeId, ObjectId, ServiceId, TaskId, TrafficId};
 
+use super::claims::Claim;
 use super::commands::{CommandRun, distinct_entries};
+use super::expectations::Spread;
 use crate::analysis::absences::{AbsenceReason, HostAbsence};
 use crate::analysis::anomalies::{Anomaly, AnomalyKind};
 use crate::analysis::blame::Attribution;
 use crate::analysis::deadlocks::is_waiting_for_provider;
 use crate::analysis::fault_groups::FaultIndex;
-use crate::analysis::incidents::{Cost, Outcome, Reason, RequestLoss, RequestPart};
+use crate::analysis::incidents::{Cost, Exposure, Outcome, Reason, RequestLoss, RequestPart};
 use crate::analysis::leadership::last_quorum_loss;
 use crate::analysis::level::Level;
 use crate::analysis::repairs::RepairSubject;
@@ -61,6 +63,14 @@ pub(crate) struct Finding {
     pub(crate) requests: Vec<RequestPart>,
     /// The recorded reasons of its requests, most requests first.
     pub(crate) request_reasons: Vec<ReasonShare>,
+    /// Its failed and late requests by the service at which they were harmed.
+    pub(crate) requests_by_service: SortedMap<String, u64>,
+    /// For each service that has lost replicas, how many and which. The worst come first.
+    pub(crate) exposures: Vec<Exposure>,
+    /// Where tasks were, if an expectation wants them elsewhere.
+    pub(crate) spreads: Vec<Spread>,
+    /// The tasks that docker counted against an expectation, although their nodes were down.
+    pub(crate) still_counted: Vec<(TaskId, NodeId)>,
     /// What repairs can be for, each with the name of its service, the most important first.
     pub(crate) subjects: Vec<(String, RepairSubject)>,
 }
@@ -73,8 +83,9 @@ pub(crate) enum RootCause {
     /// This obstacle holds up the replicas or the update of a service. The name can also be that of a host or a network
     /// that several services share. Without one, it concerns all services alike.
     Obstacle(String, ObstacleKind),
-    /// No replica served during a replacement that went as usual, and this step took the longest.
-    Replacement(ObstacleKind),
+    /// No replica served during a replacement that went as usual, and this step took the longest. The flag says whether requests
+    /// of users were harmed: a service that none of them passed through has no part in their finding.
+    Replacement(ObstacleKind, bool),
     /// Running tasks were replaced, because the managers did not hear their node.
     MissedHeartbeats,
     Data(SortedSet<String>),
@@ -84,6 +95,8 @@ pub(crate) enum RootCause {
     Anomaly(&'static str, Result<FactId, String>),
     /// The first of the commands that were refused alike.
     Command(FactId),
+    /// The expectation on this line has failed without any harm.
+    Expectation(usize),
     /// Nothing is known beyond the trigger of the incident with this index.
     Trigger(usize),
 }
@@ -118,6 +131,10 @@ impl Finding {
             incidents: Vec::new(),
             requests: Vec::new(),
             request_reasons: Vec::new(),
+            requests_by_service: SortedMap::new(),
+            exposures: Vec::new(),
+            spreads: Vec::new(),
+            still_counted: Vec::new(),
             subjects: Vec::new(),
         }
     }
@@ -146,7 +163,7 @@ impl Finding {
         }
         self.add_outcomes(other.outcomes);
         // Those of the worst service stand for all that were replaced alike.
-        if !matches!(self.root, RootCause::Replacement(_)) || self.reasons.is_empty() {
+        if !matches!(self.root, RootCause::Replacement(..)) || self.reasons.is_empty() {
             Reason::add_new(&mut self.reasons, other.reasons);
         }
         self.anomalies.extend(other.anomalies);
@@ -155,6 +172,10 @@ impl Finding {
         self.requests.extend(other.requests);
         self.request_reasons.extend(other.request_reasons);
         self.subjects.extend(other.subjects);
+        self.exposures.extend(other.exposures);
+        for (service, count) in other.requests_by_service {
+            *self.requests_by_service.entry(service).or_default() += count;
+        }
     }
 
     /// Settles what depends on all its pieces.
@@ -192,9 +213,48 @@ impl Finding {
         self.drop_what_anomalies_tell();
         self.drop_harmless_stranding();
         Reason::fold_alike(&mut self.reasons);
+        self.add_exposure();
         if self.is_problem(recording) {
             self.severity = Level::Problem;
         }
+    }
+
+    /// Puts first what the trigger took of the service with the most harm. Tasks that fail by themselves are the deeper reason.
+    fn add_exposure(&mut self) {
+        let harm = |exposure: &&Exposure| {
+            let requests = self.requests_by_service.get(&exposure.service).copied().unwrap_or(0);
+            (
+                requests,
+                self.cost.downtime.get(&exposure.service).copied(),
+                (exposure.taken + exposure.earlier.as_ref().map_or(0, |earlier| earlier.replicas)) * 100
+                    / exposure.wanted,
+            )
+        };
+        let Some(worst) = self.exposures.iter().rev().max_by_key(harm) else { return };
+
+        let position = self
+            .reasons
+            .iter()
+            .take_while(|reason| {
+                matches!(reason, Reason::Failure { .. } | Reason::Anomaly(_))
+                    || self.root == RootCause::NoQuorum
+            })
+            .count();
+        self.reasons.insert(position, Reason::Exposure(worst.clone()));
+    }
+
+    /// True if it says why an expectation has failed.
+    pub(crate) fn explains(&self, claim: &Claim, recording: &Recording) -> bool {
+        if let RootCause::Expectation(line) = self.root {
+            line == claim.line
+        } else {
+            claim.is_touched_by(self, recording)
+        }
+    }
+
+    /// True if the managers have lost their quorum in it, for a while or for good.
+    pub(crate) fn has_lost_quorum(&self) -> bool {
+        matches!(self.root, RootCause::NoQuorum | RootCause::Obstacle(_, ObstacleKind::NoQuorum))
     }
 
     /// When its first request failed, if slow requests were cut off long after they were sent. Its period, which has the times
@@ -265,6 +325,7 @@ impl Finding {
         let is_only_anomaly = matches!(self.root, RootCause::Anomaly(..));
         self.is_lasting && !is_only_anomaly
             || loses_many
+            || self.has_lost_quorum()
             || self.cost.longest_outage() >= PROBLEM_DOWNTIME
             || self.failed_commands.iter().any(|command| !command.met_no_leader)
             || self.anomalies.iter().any(Anomaly::is_problem)

@@ -8,16 +8,19 @@ use sim_core::kernel::SortedMap;
 use sim_core::model::NeedReaction;
 use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 
-use super::claims::Claim;
 use super::commands::{CommandRun, distinct_entries};
 use super::findings::{Finding, RootCause};
 use super::pieces::pieces;
+use super::{AnswerInput, expectations};
 use crate::analysis::anomalies::{Anomaly, AnomalyKind};
 use crate::analysis::fault_groups::FaultIndex;
 use crate::analysis::incidents::{Hindrance, Incident, Reason};
 use crate::analysis::level::Level;
 use crate::analysis::repairs::RepairSubject;
 use crate::analysis::request_reasons::{ReasonShare, RequestReason, RequestReasonKind};
+
+/// The most failed expectations whose reasons are looked for.
+const EXPLAINED_CLAIMS_MAX: usize = 20;
 
 /// All kinds of harm in a run.
 pub(super) struct Harms<'a> {
@@ -27,11 +30,11 @@ pub(super) struct Harms<'a> {
     pub(super) failed_commands: Vec<CommandRun>,
 }
 
-/// The findings of a run. Those that explain a failed expectation come first, then the problems, and among those what still
-/// lasts and what has cost most.
+/// The findings of a run. The main reason of each failed expectation comes first. The others are ranked by lasting harm, by a
+/// lost quorum, and by their cost.
 pub(super) fn findings(
     harms: Harms<'_>,
-    failed_claims: &[Claim],
+    input: &AnswerInput,
     faults: &FaultIndex,
     recording: &Recording,
 ) -> Vec<Finding> {
@@ -47,25 +50,52 @@ pub(super) fn findings(
     }
     let mut findings = findings.list;
     join_waiting_services(&mut findings, recording);
-    findings.extend(of_commands(harms.failed_commands, recording));
-    let explains_failure =
-        |finding: &Finding| failed_claims.iter().any(|claim| claim.is_touched_by(finding, recording));
-    for finding in &mut findings {
-        finding.finish(faults, recording);
-        if explains_failure(finding) {
-            finding.severity = Level::Problem;
-        }
+    for command in of_commands(harms.failed_commands, recording) {
+        add_refusal(&mut findings, command);
     }
+    findings.iter_mut().for_each(|finding| finding.finish(faults, recording));
     findings.sort_by_cached_key(|finding| {
-        let rank = (
-            explains_failure(finding),
-            finding.severity,
-            finding.is_lasting,
-            finding.root == RootCause::NoQuorum,
-        );
+        let is_lasting_problem = finding.is_lasting && finding.severity == Level::Problem;
+        let rank = (is_lasting_problem, finding.has_lost_quorum(), finding.severity, finding.is_lasting);
         (Reverse((rank, finding.cost.severity(), !finding.anomalies.is_empty())), finding.period.start)
     });
-    findings
+
+    let mut reasons: Vec<Finding> = Vec::new();
+    for claim in input.failed_claims.iter().take(EXPLAINED_CLAIMS_MAX) {
+        if reasons.iter().any(|finding| finding.explains(claim, recording)) {
+            continue;
+        }
+        let related = (0..findings.len()).filter(|index| findings[*index].explains(claim, recording));
+        if let Some(costliest) = related.rev().max_by_key(|index| findings[*index].cost.severity()) {
+            reasons.push(findings.remove(costliest));
+        } else if let Some(mut finding) = expectations::explain(claim, &input.decisions, recording) {
+            finding.triggers = distinct_entries(finding.triggers, faults, recording);
+
+            // Several expectations about one placement have one reason.
+            let is_repeated = |known: &Finding| {
+                matches!(known.root, RootCause::Expectation(_))
+                    && (&known.services, known.period.start) == (&finding.services, finding.period.start)
+            };
+            reasons.extend((!reasons.iter().any(is_repeated)).then_some(finding));
+        }
+    }
+
+    reasons.iter_mut().for_each(|finding| finding.severity = Level::Problem);
+    reasons.extend(findings);
+    reasons
+}
+
+/// A refused command takes over the requests to the services that it was to create.
+fn add_refusal(findings: &mut Vec<Finding>, mut command: Finding) {
+    let is_symptom = |finding: &mut Finding| {
+        let is_later = finding.period.end >= command.period.start;
+        matches!(&finding.root, RootCause::Requests(Some(service), RequestReasonKind::NoService) if is_later && command.services.contains(service))
+    };
+    for mut symptom in findings.extract_if(.., is_symptom).collect::<Vec<_>>() {
+        symptom.triggers.clear();
+        command.join(symptom);
+    }
+    findings.push(command);
 }
 
 /// Findings in the order in which they were begun, and an index by root cause.
@@ -102,7 +132,7 @@ impl Findings {
             Some(known) if known.anomalies.is_empty() => {
                 let mut symptoms = std::mem::replace(known, finding);
                 // What shortens an ordinary restart would read as a fix of the anomaly.
-                if matches!(symptoms.root, RootCause::Replacement(_)) && symptoms.loss.is_none() {
+                if matches!(symptoms.root, RootCause::Replacement(..)) && symptoms.loss.is_none() {
                     symptoms.subjects.clear();
                 }
                 (known.root, known.attribution) = (symptoms.root.clone(), symptoms.attribution);

@@ -2,15 +2,17 @@
 //!
 //! An incident has one trigger, but may have several root causes: a crash costs some requests, leaves the data of one service
 //! behind, and another service finds no node.
+use std::cmp::Reverse;
+
 use sim_core::Recording;
 use sim_core::kernel::SortedSet;
+use sim_core::model::OomScope;
 use sim_core::model::obstacle::{Obstacle, ObstacleKind};
-use sim_core::model::{OomScope, ServiceId};
 
 use super::findings::{Finding, RootCause, TOLD_DOWNTIME};
 use crate::analysis::blame::Proof;
 use crate::analysis::fault_groups::FaultIndex;
-use crate::analysis::incidents::{Hindrance, Incident, Outcome, Reason, RequestLoss};
+use crate::analysis::incidents::{Hindrance, Incident, Outcome, Reason, RequestLoss, has_no_ready_node};
 use crate::analysis::repairs::RepairSubject;
 use crate::analysis::request_reasons::RequestReasonKind;
 use crate::analysis::setbacks::{SetbackKind, is_plain_failover};
@@ -19,6 +21,8 @@ use crate::analysis::setbacks::{SetbackKind, is_plain_failover};
 struct Group<'a> {
     root: RootCause,
     hindrances: Vec<&'a Hindrance>,
+    /// True if requests of the incident were harmed at its services.
+    is_on_path: bool,
 }
 
 /// The pieces of the incident with this index. Their costs add up to its cost.
@@ -27,6 +31,11 @@ pub(super) fn pieces(index: usize, incident: &Incident, recording: &Recording) -
     let mut pieces = Vec::new();
     if incident.is_about_requests {
         let mut requests = whole.take_requests(index, recording);
+        let on_path = incident
+            .hindrances
+            .iter()
+            .filter(|hindrance| requests.requests_by_service.contains_key(&hindrance.service));
+        requests.exposures = on_path.filter_map(|hindrance| hindrance.exposure.clone()).collect();
         let has_own_harm = incident.hindrances.iter().any(|hindrance| hindrance.outcome.is_some())
             || !incident.cost.lost_data.is_empty()
             || incident.cost.longest_outage() >= TOLD_DOWNTIME;
@@ -37,9 +46,10 @@ pub(super) fn pieces(index: usize, incident: &Incident, recording: &Recording) -
         pieces.push(requests);
     }
     let mut groups = groups(incident, recording);
-    // The first group keeps the requests, unless lost data has them.
+    // The first group through whose services the requests have passed keeps them, unless lost data has them.
     let own = groups.iter().position(|group| group.root == whole.root);
-    if let Some(main) = own.or((incident.cost.lost_data.is_empty() && !groups.is_empty()).then_some(0)) {
+    let first = groups.iter().position(|group| group.is_on_path || whole.requests_by_service.is_empty());
+    if let Some(main) = own.or(first.filter(|_| incident.cost.lost_data.is_empty())) {
         whole.add_group(groups.remove(main), recording);
     }
     for group in groups {
@@ -71,7 +81,10 @@ fn groups<'a>(incident: &'a Incident, recording: &Recording) -> Vec<Group<'a>> {
             .iter()
             .any(|other| other.setback.service == Some(service) && !other.reasons.is_empty())
     };
-    hindrances.sort_by_cached_key(|hindrance| provider(hindrance).is_some_and(has_reasons));
+    let requests = |hindrance: &Hindrance| incident.requests_at(hindrance);
+    hindrances.sort_by_cached_key(|hindrance| {
+        (hindrance.provider().is_some_and(has_reasons), Reverse(requests(hindrance)))
+    });
     let mut groups: Vec<Group<'_>> = Vec::new();
     for hindrance in hindrances {
         let is_measured = incident.cost.downtime.contains_key(&hindrance.service)
@@ -79,53 +92,50 @@ fn groups<'a>(incident: &'a Incident, recording: &Recording) -> Vec<Group<'a>> {
         if hindrance.reasons.is_empty() && hindrance.outcome.is_none() && !is_measured {
             continue;
         }
+        let is_on_path = !incident.is_about_requests && requests(hindrance) > 0;
         let lost_data = &incident.cost.lost_data;
         let root = if lost_data.contains(&hindrance.service) {
             Some(RootCause::Data(lost_data.clone()))
         } else {
-            root_of(hindrance, recording)
+            root_of(hindrance, is_on_path, recording)
         };
-        let related = [hindrance.setback.service, provider(hindrance)];
+        let related = [hindrance.setback.service, hindrance.provider()];
         let belongs = |group: &Group<'_>| {
             let mut services = group.hindrances.iter().map(|other| other.setback.service);
-            services.any(|service| service.is_some() && related.contains(&service))
-                && root != Some(RootCause::NoQuorum)
-                || root.as_ref().is_none_or(|root| has_same_mechanism(root, &group.root))
+            let is_related = services.any(|service| service.is_some() && related.contains(&service));
+
+            // The cause of the whole cluster is one for all services. Otherwise those that requests have not passed through stay apart.
+            let is_of_cluster = root.as_ref().is_some_and(|root| *root == group.root && root.is_of_cluster());
+            let is_alike = is_on_path == group.is_on_path
+                && root.as_ref().is_none_or(|root| has_same_mechanism(root, &group.root));
+            is_related && root != Some(RootCause::NoQuorum) || is_of_cluster || is_alike
         };
         match (groups.iter().position(belongs), root.clone()) {
-            (Some(known), _) => groups[known].hindrances.push(hindrance),
+            (Some(known), _) => {
+                groups[known].hindrances.push(hindrance);
+                groups[known].is_on_path |= is_on_path;
+            }
             (None, root) => {
                 let root =
                     root.unwrap_or(RootCause::Obstacle(hindrance.service.clone(), ObstacleKind::Start));
-                groups.push(Group { root, hindrances: vec![hindrance] });
+                groups.push(Group { root, hindrances: vec![hindrance], is_on_path });
             }
         }
     }
     groups
 }
 
-/// The service that the tasks of a hindrance wait for.
-fn provider(hindrance: &Hindrance) -> Option<ServiceId> {
-    let failure = hindrance.setback.failure.map(|failure| failure.obstacle);
-    let Obstacle::NeededService { provider, .. } =
-        failure.or(hindrance.obstacle.map(|part| part.obstacle))?
-    else {
-        return None;
-    };
-    provider
-}
-
 /// True if one trigger has held up two services in the same way.
 fn has_same_mechanism(first: &RootCause, second: &RootCause) -> bool {
     match (first, second) {
         (RootCause::Obstacle(_, kind), RootCause::Obstacle(_, other)) => kind == other,
-        (RootCause::Replacement(_), RootCause::Replacement(_)) => true,
+        (RootCause::Replacement(..), RootCause::Replacement(..)) => true,
         _ => first == second,
     }
 }
 
 /// None if the record has no obstacle that has done harm.
-fn root_of(hindrance: &Hindrance, recording: &Recording) -> Option<RootCause> {
+fn root_of(hindrance: &Hindrance, is_on_path: bool, recording: &Recording) -> Option<RootCause> {
     let (setback, service) = (&hindrance.setback, hindrance.service.clone());
     if let Some(Outcome::NodesOut(hosts)) = &hindrance.outcome {
         return Some(RootCause::NodesOut(hosts.clone()));
@@ -146,8 +156,9 @@ fn root_of(hindrance: &Hindrance, recording: &Recording) -> Option<RootCause> {
             Some(RootCause::Obstacle(String::new(), part.kind))
         }
         Some(part) if is_plain_failover(&part) && hindrance.outcome.is_none() => {
-            Some(RootCause::Replacement(part.kind))
+            Some(RootCause::Replacement(part.kind, is_on_path))
         }
+        Some(part) if has_no_ready_node(part.obstacle) => Some(RootCause::Obstacle(String::new(), part.kind)),
         Some(part) if part.kind == ObstacleKind::NoAddress => {
             let network = only_network(&service, recording).filter(|_| setback.is_lasting);
             Some(RootCause::Obstacle(network.unwrap_or(service), part.kind))
@@ -164,6 +175,14 @@ fn only_network(service: &str, recording: &Recording) -> Option<String> {
     let spec = recording.specs.until(service, recording.ended).next_back()?;
     let [only] = &spec.task.networks[..] else { return None };
     recording.census.network_name(only.network).filter(|_| !spec.publishes_ingress_port()).map(str::to_owned)
+}
+
+impl RootCause {
+    /// True if it is no property of any one service.
+    fn is_of_cluster(&self) -> bool {
+        matches!(self, RootCause::NoQuorum)
+            || matches!(self, RootCause::Obstacle(subject, _) if subject.is_empty())
+    }
 }
 
 impl Finding {
@@ -183,10 +202,10 @@ impl Finding {
 
     /// A delay that is part of no incident.
     pub(super) fn of_delay(delay: &Hindrance, recording: &Recording) -> Option<Self> {
-        let root = root_of(delay, recording)?;
+        let root = root_of(delay, false, recording)?;
         let mut finding = Finding::new(root.clone(), delay.setback.period.clone());
         finding.triggers.extend(delay.setback.entry);
-        finding.add_group(Group { root, hindrances: vec![delay] }, recording);
+        finding.add_group(Group { root, hindrances: vec![delay], is_on_path: false }, recording);
         Some(finding)
     }
 
@@ -209,6 +228,7 @@ impl Finding {
             incidents: vec![index],
             requests: incident.requests.clone(),
             request_reasons: incident.request_reasons.clone(),
+            requests_by_service: incident.requests_by_service.clone(),
             subjects: cost.lost_data.iter().map(|service| (service.clone(), RepairSubject::Data)).collect(),
             loss,
             cost,
@@ -238,6 +258,7 @@ impl Finding {
             incidents: vec![index],
             requests: std::mem::take(&mut self.requests),
             request_reasons: std::mem::take(&mut self.request_reasons),
+            requests_by_service: std::mem::take(&mut self.requests_by_service),
             services,
             loss,
             ..Finding::new(root, period)
@@ -252,9 +273,10 @@ impl Finding {
             self.services.extend(setback.service.map(|id| recording.census.service_name(id)));
             self.add_outcomes(hindrance.outcome.iter().map(|outcome| (service.clone(), outcome.clone())));
             self.subjects.push((service.clone(), RepairSubject::of(setback)));
+            self.exposures.extend(hindrance.exposure.clone());
             // The worst service stands for all that were replaced as usual.
             let is_first = self.subjects[0].0 == *service;
-            if is_first || !matches!(self.root, RootCause::Replacement(_)) {
+            if is_first || !matches!(self.root, RootCause::Replacement(..)) {
                 Reason::add_new(&mut self.reasons, hindrance.reasons.iter().cloned());
             }
         }

@@ -14,9 +14,6 @@ use super::seconds::Seconds;
 /// How far a change can move an incident in time without preventing it.
 pub(super) const SHIFT_MAX: SimDuration = SimDuration::from_secs(15);
 
-/// Numbers of requests by their source and the second in which they were sent.
-pub(crate) type BySecond = SortedMap<(TrafficId, u64), u64>;
-
 /// Which requests count. Failed ones always do, so that no run does better by not answering.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Measure {
@@ -130,11 +127,6 @@ impl AffectedRequests {
     fn without_requests(&self) -> Self {
         let (causes, has_overload_failure) = (self.causes.clone(), self.has_overload_failure);
         AffectedRequests { causes, has_overload_failure, ..AffectedRequests::new(self.measure) }
-    }
-
-    /// True if some of these requests were sent by this source in this second.
-    pub(crate) fn has(&self, &(source, second): &(TrafficId, u64)) -> bool {
-        self.seconds.has_any(source, second, second)
     }
 
     /// True if some of these requests could be shifted into a second of their source.

@@ -1,13 +1,16 @@
 //! What has kept Swarm from recovering in an incident, as the record of obstacles has it.
+use std::ops::Range;
+
 use sim_core::Recording;
 use sim_core::invariants::Exception;
-use sim_core::kernel::{SimDuration, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime};
 use sim_core::metrics::keys;
-use sim_core::metrics::obstacles::{GapEnd, ObstacleTime, Recovery, Trigger, UpdateReaction, UpdateRecord};
+use sim_core::metrics::obstacles::{GapEnd, ObstacleTime, Recovery, UpdateReaction, UpdateRecord};
 use sim_core::model::obstacle::{Obstacle, ObstacleKind};
-use sim_core::model::{HostId, ServiceMode};
+use sim_core::model::{HostId, ServiceId, ServiceMode};
 
 use super::episodes::Episode;
+use super::exposure::Exposure;
 use super::origins;
 use super::reasons::Reason;
 use crate::Run;
@@ -28,6 +31,20 @@ pub(crate) struct Hindrance {
     pub(crate) reasons: Vec<Reason>,
     /// What it has cost besides requests and downtime.
     pub(crate) outcome: Option<Outcome>,
+    /// The replicas that its trigger took.
+    pub(crate) exposure: Option<Exposure>,
+}
+
+impl Hindrance {
+    /// The service that its tasks wait for.
+    pub(crate) fn provider(&self) -> Option<ServiceId> {
+        let failure = self.setback.failure.map(|failure| failure.obstacle);
+        let Obstacle::NeededService { provider, .. } = failure.or(self.obstacle.map(|part| part.obstacle))?
+        else {
+            return None;
+        };
+        provider
+    }
 }
 
 /// What a setback has cost besides requests and downtime.
@@ -67,6 +84,7 @@ pub(super) fn of_episode(episode: &Episode, run: &Run<'_>) -> Vec<Hindrance> {
         hindrances.push(Hindrance {
             reasons: reasons(setback, &service, obstacle, episode, run),
             outcome: outcome(setback, &service, episode, recording),
+            exposure: exposure(setback, &outages(setback, &service, episode), recording),
             setback: setback.clone(),
             service,
             obstacle,
@@ -85,7 +103,22 @@ pub(super) fn of_delay(setback: Setback, run: &Run<'_>) -> Hindrance {
     // Beside a failure, an ordinary restart goes without saying.
     let obstacle = setback.obstacle.filter(|part| setback.failure.is_none() || !is_plain_failover(part));
     let reasons = reasons(&setback, &service, obstacle, &Episode::default(), run);
-    Hindrance { setback, service, obstacle, reasons, outcome: Some(outcome) }
+    let exposure = exposure(&setback, &[], run.recording);
+    Hindrance { setback, service, obstacle, reasons, outcome: Some(outcome), exposure }
+}
+
+/// The periods of a setback in which no replica of its service served.
+fn outages(setback: &Setback, service: &str, episode: &Episode) -> Vec<Range<SimTime>> {
+    let parts = episode.parts.iter().filter(|part| part.cost.downtime.contains_key(service));
+    let spans = parts.flat_map(|part| &part.spans);
+    spans.filter(|span| span.start < setback.period.end && setback.period.start < span.end).cloned().collect()
+}
+
+fn exposure(setback: &Setback, outages: &[Range<SimTime>], recording: &Recording) -> Option<Exposure> {
+    // Tasks that were replaced while they ran were not taken from anybody.
+    let SetbackKind::Replicas(recovery) = &setback.kind else { return None };
+    let outage = outages.iter().map(|outage| outage.start).min();
+    Exposure::of(recovery, outage.map(|start| start.max(recovery.period.start)), recording)
 }
 
 fn reasons(
@@ -102,6 +135,15 @@ fn reasons(
         reasons.extend(origins::of_failure(&failure, run));
     }
     let of_failure = reasons.len();
+
+    // An outage that is over is told as a whole. Its usual steps get no sentences, which would pass off a part of a step as all of it.
+    let outages = outages(setback, service, episode);
+    let is_told_whole = !outages.is_empty() && !setback.is_lasting && setback.failure.is_none();
+    let duration = setback.recovery().filter(|_| is_told_whole).map(|recovery| Reason::Duration {
+        service: service.to_owned(),
+        breakdown: run.recording.obstacles().breakdown(&[recovery.id], &outages),
+    });
+
     if let Some(part) = obstacle {
         // That a container has to start goes without saying, and the absence of nodes says more than their missing sessions.
         // What kept a stranded task from a node is long over.
@@ -110,6 +152,7 @@ fn reasons(
         let is_in_loop = setback.failure.is_some_and(|failure| failure.count > 1) && part.kind.is_routine();
         let is_obvious = part.kind == ObstacleKind::Start && part.time < LONG_START
             || is_in_loop && longest < LONG_START
+            || duration.is_some() && is_plain_failover(&part)
             || matches!(setback.kind, SetbackKind::Nodes(_))
             || exception == Some(Exception::StrandedTask);
         let is_lasting = setback.is_lasting;
@@ -129,15 +172,7 @@ fn reasons(
     if setback.is_failure_secondary() {
         reasons.rotate_left(of_failure);
     }
-    match circumstance(setback, service, episode, run.recording) {
-        // That all replicas went at once is why the usual steps did harm.
-        Some(cause @ (Reason::DrainedAll { .. } | Reason::OneHost { .. }))
-            if obstacle.is_none_or(|part| is_plain_failover(&part)) =>
-        {
-            reasons.insert(0, cause)
-        }
-        other => Reason::add_new(&mut reasons, other),
-    }
+    Reason::add_new(&mut reasons, circumstance(setback, service).into_iter().chain(duration));
     reasons.extend(exception.map(|exception| Reason::Exception { service: service.to_owned(), exception }));
     reasons
 }
@@ -171,79 +206,17 @@ fn relevant_obstacle(
 }
 
 /// What else the record says about a setback.
-fn circumstance(
-    setback: &Setback,
-    service: &str,
-    episode: &Episode,
-    recording: &Recording,
-) -> Option<Reason> {
-    let has_failed =
-        episode.setbacks.iter().any(|other| other.service == setback.service && other.failure.is_some());
+fn circumstance(setback: &Setback, service: &str) -> Option<Reason> {
     match &setback.kind {
         SetbackKind::Update(update) => {
-            let failed = update.failure?;
             // That a failure stops an update goes without saying.
-            let is_obvious = failed.reaction == UpdateReaction::Acted && setback.failure.is_some();
+            let is_obvious = update.failure?.reaction == UpdateReaction::Acted && setback.failure.is_some();
             (!is_obvious)
                 .then(|| Reason::UpdateReaction { service: service.to_owned(), update: update.clone() })
         }
         SetbackKind::NeedlessRestart(_) => Some(Reason::MissedHeartbeats),
-        SetbackKind::Replicas(recovery) if episode.is_down(service) && !has_failed && !setback.is_lasting => {
-            why_none_served(recovery, recording)
-        }
         SetbackKind::Replicas(_) | SetbackKind::Quorum | SetbackKind::Nodes(_) => None,
     }
-}
-
-/// Why no task served while a service was recovering as usual.
-fn why_none_served(recovery: &Recovery, recording: &Recording) -> Option<Reason> {
-    let service = recovery.service.clone();
-    let mode = recording.specs.until(&service, recovery.period.start).next_back()?.mode;
-    if let (Trigger::Drain(node), replicas @ 2..) = (recovery.trigger, recovery.replicas)
-        && mode == (ServiceMode::Replicated { replicas })
-        && recording
-            .obstacles()
-            .gaps_during(recovery.id, &recovery.period)
-            .all(|gap| gap.trigger == recovery.trigger)
-    {
-        return Some(Reason::DrainedAll { service, replicas, node });
-    }
-    if matches!(recovery.trigger, Trigger::Replacement | Trigger::Drain(_)) {
-        let wait = recovery.breakdown.parts.iter().find(|part| part.kind == ObstacleKind::OldTaskStopping)?;
-        return Some(Reason::Obstacle {
-            service,
-            part: *wait,
-            is_lasting: false,
-            is_sum: recovery.replicas > 1,
-        });
-    }
-    if let Some(host) = common_host(recovery, recording) {
-        return Some(Reason::OneHost { service, replicas: recovery.replicas, host });
-    }
-    // Another replica does not help a program that ends by itself.
-    let is_alone = mode == ServiceMode::Replicated { replicas: 1 }
-        && recovery.trigger != Trigger::Failure
-        && is_plain_failover(&recovery.breakdown.main()?);
-    // For a service with data, this would read as advice to add a replica.
-    let has_data = recording.volumes().state_of(&service).is_some();
-    (is_alone && !has_data).then_some(Reason::OnlyReplica { service })
-}
-
-/// The host of all replicas that were missing during a recovery, if several were lost with one host.
-fn common_host(recovery: &Recovery, recording: &Recording) -> Option<HostId> {
-    let (objects, mut hosts) = (&recording.census, SortedSet::new());
-    for gap in recording.obstacles().gaps_during(recovery.id, &recovery.period) {
-        let first = &gap.intervals[0];
-        let is_unnoticed = matches!(first.obstacle, Obstacle::Undetected { .. } | Obstacle::NoLeader);
-        if gap.trigger != recovery.trigger || gap.failure.is_some() || !is_unnoticed {
-            return None;
-        }
-        hosts.insert(objects.node(objects.task(first.task?)?.node?)?.host);
-    }
-    hosts
-        .first()
-        .copied()
-        .filter(|_| hosts.len() == 1 && recovery.replicas > 1 && objects.nodes().count() > 1)
 }
 
 fn outcome(setback: &Setback, service: &str, episode: &Episode, recording: &Recording) -> Option<Outcome> {

@@ -100,6 +100,13 @@ fn no_path(task: TaskId, lacks_name: bool, recording: &Recording) -> Option<Reas
 fn first_check(task: TaskId, run: &Run<'_>) -> Option<Reason> {
     let task = run.view.store()?.task(task)?;
     let container = &task.spec.container;
+
+    // The run may end before the retries of a check that can never pass are used up.
+    if let Some(CheckVerdict::NeverPasses { closed_port }) =
+        CheckVerdict::on_usual_host(container, run.view.setup())
+    {
+        return Some(Reason::CheckNeverPasses { closed_port });
+    }
     let image =
         run.view.setup().images.profile(&container.image, run.recording.census.node(task.node?)?.host);
     let check = HealthConfig::merged(container.health.as_ref(), image.health.check.as_ref())?;

@@ -3,10 +3,13 @@ use std::mem::{Discriminant, discriminant};
 
 use sim_core::invariants::Exception;
 use sim_core::kernel::{SimDuration, SimTime, SortedMap, SortedSet};
-use sim_core::metrics::obstacles::{ObstacleTime, TaskFailure, UpdateRecord};
+use sim_core::metrics::obstacles::{Breakdown, ObstacleTime, TaskFailure, UpdateRecord};
 use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter};
-use sim_core::model::{DataCopy, FactId, HostId, NodeId, Platform, ProxyProblem, ServiceId, TaskId};
+use sim_core::model::{
+    DataCopy, Explanation, FactId, HostId, NodeId, Platform, ProxyProblem, ServiceId, TaskId,
+};
 
+use super::exposure::Exposure;
 use crate::analysis::absences::HostAbsence;
 use crate::analysis::anomalies::Anomaly;
 use crate::analysis::request_reasons::{ReasonShare, RequestReasonKind};
@@ -24,12 +27,18 @@ pub(crate) enum Reason {
     Exception { service: String, exception: Exception },
     /// The managers have given up a node whose tasks still ran.
     MissedHeartbeats,
-    /// A drain has stopped all replicas at once.
-    DrainedAll { service: String, replicas: u64, node: NodeId },
-    /// All replicas were lost with one host.
-    OneHost { service: String, replicas: u64, host: HostId },
-    /// The service has a single replica.
-    OnlyReplica { service: String },
+    /// How many replicas a trigger took, and what they had in common.
+    Exposure(Exposure),
+    /// Where the time of the outages of a service went.
+    Duration { service: String, breakdown: Breakdown },
+    /// The scheduler has placed a task. An expectation wants a task on the `expected` node, or none.
+    Decision { decision: Box<Explanation>, expected: Option<NodeId> },
+    /// No node with this value of the label of a preference, or without the label, could take a task.
+    UnusableBranch { label: String, value: Option<String>, nodes: Vec<NodeId> },
+    /// A scaling down has removed so many tasks from each node.
+    ScaledDown { service: String, removed: SortedMap<NodeId, u64>, has_preference: bool },
+    /// A node that is down cannot report that its tasks have stopped.
+    StillCounted,
     /// What kept hosts out of the swarm.
     Absent { hosts: Vec<HostAbsence>, is_lasting: bool },
     /// Without a start period, the first health check runs after this interval. None for Docker's default.
@@ -86,6 +95,11 @@ pub(crate) enum Reason {
     Requests(ReasonShare),
     /// Harm that is no missing replica.
     Anomaly(Anomaly),
+}
+
+/// True if all nodes of the swarm are down, drained or paused, which holds for every service alike.
+pub(crate) fn has_no_ready_node(obstacle: Obstacle) -> bool {
+    matches!(obstacle, Obstacle::NoSuitableNode(refusal) if refusal.filter == PlacementFilter::Ready && !refusal.is_constrained)
 }
 
 /// Why a node takes no tasks.
@@ -150,8 +164,8 @@ impl Reason {
     /// A lasting obstacle whose sentence has nothing of its service but the name.
     fn general_obstacle(&self) -> Option<(&str, Obstacle)> {
         let Reason::Obstacle { service, part, is_lasting: true, .. } = self else { return None };
-        matches!(part.obstacle, Obstacle::NoAddress | Obstacle::RestartsGivenUp(_))
-            .then_some((service, part.obstacle))
+        let is_general = matches!(part.obstacle, Obstacle::NoAddress | Obstacle::RestartsGivenUp(_));
+        (is_general || has_no_ready_node(part.obstacle)).then_some((service, part.obstacle))
     }
 
     fn topic(&self) -> Topic<'_> {
@@ -174,14 +188,17 @@ impl Reason {
             Reason::Requests(share) => Topic::Requests(share.service.as_deref(), share.kind()),
             Reason::UpdateReaction { service, .. }
             | Reason::Exception { service, .. }
-            | Reason::DrainedAll { service, .. }
-            | Reason::OneHost { service, .. }
+            | Reason::Exposure(Exposure { service, .. })
+            | Reason::ScaledDown { service, .. }
             | Reason::ScatteredData { service, .. }
             | Reason::ProxyRejectsFlag { service, .. }
-            | Reason::OnlyReplica { service } => Topic::OfService(discriminant(self), service),
+            | Reason::Duration { service, .. } => Topic::OfService(discriminant(self), service),
             Reason::DataNote(index) => Topic::Note(*index),
             Reason::Anomaly(anomaly) => Topic::Anomaly(anomaly.kind.name()),
             Reason::MissedHeartbeats
+            | Reason::Decision { .. }
+            | Reason::UnusableBranch { .. }
+            | Reason::StillCounted
             | Reason::Absent { .. }
             | Reason::FirstCheck { .. }
             | Reason::AddressShortage { .. }

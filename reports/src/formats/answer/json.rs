@@ -3,23 +3,23 @@ use serde_json::{Value, json};
 use sim_core::kernel::{SimDuration, SortedMap};
 use sim_core::model::FactId;
 
-use crate::analysis::answer::{Finding, Repairs, RootCause};
-use crate::analysis::blame::{Measure, Proof};
+use crate::analysis::answer::{Finding, RootCause};
+use crate::analysis::blame::Proof;
 use crate::analysis::incidents::Reason;
-use crate::analysis::losses::TestedAdvice;
-use crate::analysis::repairs::RepairVerdict;
+use crate::analysis::remedy::{Figure, HarmMeasure, TriedFix};
 use crate::formats::anomalies::{anomaly_json, outcome_json};
 use crate::wording::answer::{AnswerWords, Emphasis};
 use crate::wording::display;
-use crate::wording::losses::drawbacks_text;
+
 use crate::wording::obstacles::filter_name;
 
 /// The value of the key `answer`.
 pub(crate) fn answer_json(words: &AnswerWords<'_>) -> Value {
     let answer = words.answer;
+    let findings = answer.findings.iter().map(|finding| finding_json(words, finding));
     json!({
         "summary": words.capitalized(&words.lead()),
-        "findings": answer.findings.iter().map(|finding| finding_json(words, finding)).collect::<Value>(),
+        "findings": findings.chain(words.warnings().iter().map(|warning| warning_json(words, &warning.finding))).collect::<Value>(),
         "work": answer.work.iter().map(outcome_json).collect::<Value>(),
     })
 }
@@ -27,6 +27,7 @@ pub(crate) fn answer_json(words: &AnswerWords<'_>) -> Value {
 pub(crate) fn finding_json(words: &AnswerWords<'_>, finding: &Finding) -> Value {
     let (text, cost) = (words.finding(finding, Emphasis::Share), &finding.cost);
     let (kind, detail) = cause(finding);
+    let fixes: Value = words.fixes(finding).iter().map(|(fix, tried)| fix_json(fix, *tried)).collect();
     json!({
         "severity": finding.severity.name(),
         "lasting": finding.is_lasting,
@@ -43,7 +44,30 @@ pub(crate) fn finding_json(words: &AnswerWords<'_>, finding: &Finding) -> Value 
         "anomalies": finding.anomalies.iter().map(|anomaly| anomaly_json(anomaly, words.answer.run)).collect::<Value>(),
         "summary": ([Some(text.headline), text.further_costs].into_iter().flatten().collect::<Vec<_>>().join(" ")),
         "why": text.why,
-        "fixes": text.fixes.iter().map(fix_json).collect::<Value>(),
+        "fixes": fixes,
+    })
+}
+
+/// A warning that belongs to no finding, with the keys of a finding. It is about the end of the run.
+fn warning_json(words: &AnswerWords<'_>, warning: &display::Finding) -> Value {
+    let ended = words.recording.ended.as_nanos();
+    json!({
+        "severity": warning.level.name(),
+        "lasting": false,
+        "cause": { "kind": "warning", "name": null },
+        "services": [],
+        "began_ns": ended,
+        "ended_ns": ended,
+        "failed": 0,
+        "late": 0,
+        "overdue": 0,
+        "downtime_ns": {},
+        "triggers": [],
+        "incidents": [],
+        "anomalies": [],
+        "summary": warning.headline,
+        "why": [],
+        "fixes": warning.fixes.iter().map(|fix| fix_json(fix, None)).collect::<Value>(),
     })
 }
 
@@ -58,12 +82,13 @@ fn cause(finding: &Finding) -> (&'static str, Option<&'static str>) {
     match &finding.root {
         RootCause::NoQuorum => ("obstacle", Some("no-quorum")),
         RootCause::NodesOut(_) => ("nodes", None),
-        RootCause::Obstacle(_, kind) | RootCause::Replacement(kind) => ("obstacle", Some(kind.name())),
+        RootCause::Obstacle(_, kind) | RootCause::Replacement(kind, _) => ("obstacle", Some(kind.name())),
         RootCause::MissedHeartbeats => ("heartbeats", None),
         RootCause::Data(_) => ("data", None),
         RootCause::Requests(_, kind) => ("requests", Some(kind.name())),
         RootCause::Anomaly(name, _) => ("anomaly", Some(*name)),
         RootCause::Command(_) => ("command", None),
+        RootCause::Expectation(_) => ("expectation", None),
         RootCause::Trigger(_) => ("trigger", None),
     }
 }
@@ -77,13 +102,31 @@ fn trigger_json(words: &AnswerWords<'_>, entry: FactId) -> Value {
     })
 }
 
-fn fix_json(fix: &display::Fix) -> Value {
+fn fix_json(fix: &display::Fix, tried: Option<&TriedFix>) -> Value {
     let mut edits = Vec::new();
     for (text, place) in &fix.edits {
         let place = place.as_ref();
         edits.push(json!({ "text": text, "file": place.map(|place| &place.file), "line": place.map(|place| place.line) }));
     }
-    json!({ "text": fix.sentence, "tried": fix.is_tried, "edits": edits })
+    let figures = tried.into_iter().flat_map(|tried| tried.figures.iter().chain(&tried.drawbacks));
+    json!({
+        "text": fix.sentence,
+        "tried": fix.is_tried,
+        "edits": edits,
+        "figures": figures.map(figure_json).collect::<Value>(),
+        "other_seeds": tried.map_or(0, |tried| tried.other_seeds),
+    })
+}
+
+fn figure_json(figure: &Figure) -> Value {
+    json!({
+        "measure": figure.measure.name(),
+        "services": Vec::from_iter(figure.services.iter().filter(|service| !service.is_empty())),
+        "line": if let HarmMeasure::Expectation(line) = figure.measure { Some(line) } else { None },
+        "before": figure.before,
+        "after": figure.after,
+        "worst": figure.worst,
+    })
 }
 
 fn nanoseconds(times: &SortedMap<String, SimDuration>) -> Value {
@@ -103,7 +146,7 @@ pub(crate) fn incident_json(words: &AnswerWords<'_>, index: usize) -> Value {
     for hindrance in incident.hindrances.iter().filter(|hindrance| incident.is_explained_by(hindrance)) {
         Reason::add_new(&mut obstacles, hindrance.reasons.iter().cloned());
     }
-    let repairs = words.answer.repairs(&whole);
+
     json!({
         "summary": words.finding(&whole, Emphasis::Share).paragraph(),
         "began_ns": incident.period.start.as_nanos(),
@@ -125,35 +168,41 @@ pub(crate) fn incident_json(words: &AnswerWords<'_>, index: usize) -> Value {
         "because": words.because(incident),
         "proof": proof,
         "experiment": words.cause(incident.trigger).evidence_json(),
-        "repairs": repairs_json(words, &whole, &repairs),
-        "advice": repairs.for_requests.as_ref().map(|advice| advice_json(words, advice)),
+        "repairs": repairs_json(words, &whole),
+        "advice": advice_json(words, &whole),
     })
 }
 
-fn repairs_json(words: &AnswerWords<'_>, whole: &Finding, repairs: &Repairs<'_>) -> Value {
-    let is_service_obvious = whole.subjects.iter().all(|(service, _)| *service == whole.subjects[0].0);
+fn repairs_json(words: &AnswerWords<'_>, whole: &Finding) -> Value {
+    let named = |service: &str| (!service.is_empty()).then(|| service.to_owned());
     let mut objects = Vec::new();
-    for (remedy, verdict) in &repairs.steps {
-        let (effect, with, result) = match *verdict {
-            RepairVerdict::Untested { repair, has_data } => {
-                ("untested", repair.text(&remedy.service, has_data, words.locale), None)
-            }
-            RepairVerdict::Tested { effect, caveat } => {
-                let with = if is_service_obvious { &remedy.with } else { &remedy.with_service };
-                let name = if effect.removes_obstacle() { "removes" } else { "softens" };
-                (name, with.clone(), Some(words.effect(remedy, effect, caveat)))
-            }
-        };
-        let service = (!remedy.service.is_empty()).then_some(&remedy.service);
-        objects.push(json!({ "service": service, "with": with, "effect": effect, "result": result }));
+    for fix in words.answer.tried_fixes(whole).into_iter().filter(|fix| !fix.is_for_clients) {
+        let effect =
+            if fix.figures.first().is_some_and(|figure| figure.after == 0) { "removes" } else { "softens" };
+        objects.push(json!({ "service": named(&fix.service), "with": fix.with, "effect": effect, "result": words.result(fix) }));
     }
+    for fix in words.answer.manual_fixes(whole) {
+        let with = fix.repair.text(&fix.service, fix.has_data, words.locale);
+        objects.push(
+            json!({ "service": named(&fix.service), "with": with, "effect": "untested", "result": null }),
+        );
+    }
+    objects.dedup();
     objects.into()
 }
 
-fn advice_json(words: &AnswerWords<'_>, advice: &TestedAdvice<'_>) -> Value {
-    let limit = if let Measure::SlowerThan(limit) = advice.measure { Some(limit.as_nanos()) } else { None };
-    json!({
-        "with": advice.with(), "requests": advice.after, "instead_of": advice.before, "slower_than_ns": limit,
-        "drawback": drawbacks_text(&advice.drawbacks, words.recording.census.names(), words.locale),
-    })
+/// The tried fix that leaves the fewest requests of an incident failed or late.
+fn advice_json(words: &AnswerWords<'_>, whole: &Finding) -> Option<Value> {
+    let fixes = words.answer.tried_fixes(whole).into_iter();
+    let with_requests = fixes.filter_map(|fix| Some((fix, fix.figure(HarmMeasure::Requests)?)));
+    let (fix, figure) = with_requests
+        .filter(|(_, figure)| figure.after < figure.before)
+        .min_by_key(|(_, figure)| figure.after)?;
+    Some(json!({
+        "with": fix.with,
+        "requests": figure.after,
+        "instead_of": figure.before,
+        "slower_than_ns": null,
+        "drawback": words.drawbacks(fix),
+    }))
 }

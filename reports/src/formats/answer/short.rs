@@ -12,6 +12,7 @@ use crate::formats::document::terminal::sections_text;
 use crate::formats::document::{Block, Section, Topic};
 use crate::formats::placement::placement_text;
 use crate::formats::shell::transcript;
+use crate::formats::timeline::Timeline;
 use crate::formats::untested::untested_parts;
 use crate::formats::verdict::{checks, verdict_sections, violations};
 use crate::wording::answer::{AnswerWords, Emphasis};
@@ -23,7 +24,7 @@ use crate::{ExpectationStatus, say};
 
 /// The size of the answer with its verdict.
 const COLUMNS_MAX: usize = 100;
-const LINES_MAX: usize = 30;
+const LINES_MAX: usize = 40;
 /// The most lines that are shown of the output of one command.
 const OUTPUT_LINES_MAX: usize = 40;
 /// The most findings that explain one failed expectation.
@@ -31,13 +32,13 @@ const CAUSES_MAX: usize = 2;
 
 /// The first of these in which the answer fits is used.
 const ROOMS: [Room; 7] = [
-    Room { findings: 4, reasons: 4, fixes: 2, events: 8, notes: 3 },
-    Room { findings: 4, reasons: 3, fixes: 2, events: 5, notes: 2 },
-    Room { findings: 3, reasons: 3, fixes: 1, events: 4, notes: 2 },
-    Room { findings: 3, reasons: 3, fixes: 1, events: 0, notes: 2 },
-    Room { findings: 3, reasons: 2, fixes: 1, events: 0, notes: 1 },
-    Room { findings: 2, reasons: 2, fixes: 1, events: 0, notes: 1 },
-    Room { findings: 1, reasons: 2, fixes: 1, events: 0, notes: 1 },
+    Room { findings: 4, reasons: 5, fixes: 2, events: 6, notes: 3 },
+    Room { findings: 4, reasons: 4, fixes: 2, events: 3, notes: 3 },
+    Room { findings: 4, reasons: 4, fixes: 2, events: 0, notes: 3 },
+    Room { findings: 3, reasons: 3, fixes: 1, events: 0, notes: 3 },
+    Room { findings: 2, reasons: 3, fixes: 1, events: 0, notes: 3 },
+    Room { findings: 1, reasons: 3, fixes: 1, events: 0, notes: 3 },
+    Room { findings: 1, reasons: 3, fixes: 1, events: 0, notes: 1 },
 ];
 
 /// What the short form shows besides the answer.
@@ -56,13 +57,14 @@ pub fn short_report(answer: &RunAnswer<'_>, form: &ShortForm, style: ReportStyle
     let columns = style.screen.map_or(COLUMNS_MAX, |screen| screen.columns.min(COLUMNS_MAX));
     let narrow = ReportStyle { screen: Some(Screen::new(columns, LINES_MAX)), ..style };
     let mut text = style.fit(requested(answer, style));
+    let timeline =
+        (!is_long_run(run.view.setup())).then(|| Timeline::of(answer, &[], style.locale).text(columns));
     let mut fitting = Text::new();
     for room in ROOMS {
         let mut parts = failures(&words, room);
-        if is_long_run(run.view.setup()) {
-            parts.extend(long::parts(&words, form, room));
-        } else {
-            parts.extend(short_run(&words, form, room, !parts.is_empty()));
+        match &timeline {
+            None => parts.extend(long::parts(&words, form, room)),
+            Some(timeline) => parts.extend(short_run(&words, form, timeline, room, !parts.is_empty())),
         }
         let mut sections = vec![Section::new(Topic::Lead, parts)];
         sections.extend(ending(&words, form, room));
@@ -116,7 +118,7 @@ fn failures(words: &AnswerWords<'_>, room: Room) -> Vec<Block> {
     let (run, locale) = (words.answer.run, words.locale);
     let failed: Vec<_> =
         run.expectations.iter().filter(|result| result.verdict == ExpectationStatus::Failed).collect();
-    let shown = failed.len().min(room.findings);
+    let shown = failed.len().min(room.findings.max(room.notes));
     let mut parts = Vec::new();
     if shown > 0 {
         parts.push(checks(failed[..shown].iter().copied(), locale));
@@ -135,13 +137,23 @@ fn failures(words: &AnswerWords<'_>, room: Room) -> Vec<Block> {
 }
 
 /// The answer of a run that has a story. After a failed expectation, the first finding needs no sentence above it.
-fn short_run(words: &AnswerWords<'_>, form: &ShortForm, room: Room, has_failures: bool) -> Vec<Block> {
+fn short_run(
+    words: &AnswerWords<'_>,
+    form: &ShortForm,
+    timeline: &Text,
+    room: Room,
+    has_failures: bool,
+) -> Vec<Block> {
     let (answer, locale) = (words.answer, words.locale);
     let mut parts = Vec::new();
     let has_lead = !has_failures || answer.findings.is_empty();
     if has_lead {
         parts.extend([lead(words, &words.lead()), Block::Gap]);
     }
+    if !timeline.is_empty() {
+        parts.extend([Block::Prose(timeline.clone()), Block::Gap]);
+    }
+
     let emphasis = if has_lead { Emphasis::Count } else { Emphasis::Share };
     parts.extend(spaced(findings(words, room, emphasis)));
     if let Some(events) = events(words, room.events) {
@@ -177,7 +189,10 @@ pub(super) fn spaced(parts: Vec<Block>) -> Vec<Block> {
     let mut spaced = Vec::new();
     for part in parts {
         if let Block::Incidents(entries) = part {
-            spaced.extend(entries.into_iter().flat_map(|entry| [Block::Incidents(vec![entry]), Block::Gap]));
+            // The findings that have only their first sentence stand together.
+            for run in entries.chunk_by(|first, next| !first.is_major && !next.is_major) {
+                spaced.extend([Block::Incidents(run.to_vec()), Block::Gap]);
+            }
         } else {
             spaced.extend([part, Block::Gap]);
         }
@@ -282,7 +297,7 @@ pub fn failure_causes(answer: &RunAnswer<'_>, claim: &Claim, told: &mut Vec<usiz
         .findings
         .iter()
         .enumerate()
-        .filter(|(_, finding)| claim.is_touched_by(finding, words.recording))
+        .filter(|(_, finding)| finding.explains(claim, words.recording))
         .peekable();
     let mut parts = Vec::new();
     if let ClaimSubject::Site(site) = &claim.subject {
@@ -294,12 +309,7 @@ pub fn failure_causes(answer: &RunAnswer<'_>, claim: &Claim, told: &mut Vec<usiz
             .map(|cost| say!(locale, "answer-greatest-cost", cost = words.brief_site_cost(cost)));
         parts.extend(cost.map(Block::line));
     } else if related.peek().is_none() {
-        let recovery =
-            answer.run.recording.recoveries().into_iter().find(|recovery| claim.falls_in(recovery));
-        parts.push(match recovery {
-            Some(recovery) => Block::line(words.recovery_story(&recovery)),
-            None => Block::faint_line(say!(locale, "answer-no-harm")),
-        });
+        parts.push(Block::faint_line(say!(locale, "answer-no-harm")));
     }
     for (index, finding) in related.take(CAUSES_MAX) {
         if !told.contains(&index) {

@@ -38,6 +38,8 @@ pub(crate) enum Emphasis {
 /// The order of the kinds of cost. The first one is the headline.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
+    /// A refused command, or a state that an expectation does not want. All else follows from it.
+    Origin,
     Data,
     Cluster,
     ManyRequests,
@@ -80,7 +82,8 @@ impl AnswerWords<'_> {
         }
         clauses.extend(self.of_outages(finding));
         clauses.extend(self.of_outcomes(finding));
-        clauses.extend(self.of_commands(&finding.failed_commands).map(|clause| (Rank::Minor, clause)));
+        clauses.extend(self.of_commands(&finding.failed_commands).map(|clause| (Rank::Origin, clause)));
+        clauses.extend(self.unexpected_states(finding).into_iter().map(|clause| (Rank::Origin, clause)));
         clauses.sort_indirect_by_key(|(rank, _)| *rank);
         clauses.into_iter().map(|(_, clause)| clause).collect()
     }
@@ -132,7 +135,7 @@ impl AnswerWords<'_> {
                 }
                 Outcome::Delayed(recovery) => clauses.push((Rank::Failures, self.shortage(recovery))),
                 Outcome::QuorumGap(time) => clauses
-                    .push((Rank::Minor, say!(locale, "answer-quorum-gap", time = tenths(*time, locale)))),
+                    .push((Rank::Cluster, say!(locale, "answer-quorum-gap", time = tenths(*time, locale)))),
                 Outcome::NoQuorum | Outcome::NodesOut(_) => {}
                 // A replica that ran twice says all about a needless restart.
                 Outcome::NeedlessRestart if !finding.anomalies.is_empty() => {}

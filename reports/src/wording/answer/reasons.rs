@@ -12,7 +12,7 @@ use crate::say;
 use crate::wording::absences::absence_clause;
 use crate::wording::anomalies::exception_sentence;
 use crate::wording::data::located;
-use crate::wording::obstacles::tenths;
+use crate::wording::obstacles::{breakdown_text, tenths};
 use crate::wording::remarks::data_sentence_in;
 use crate::wording::{address_shortage, anomalies, proxy_words, request_reasons};
 
@@ -42,6 +42,12 @@ impl AnswerWords<'_> {
             }
             return sentences.iter().map(|sentence| self.capitalized(sentence)).collect();
         }
+        if let Reason::Exposure(exposure) = reason {
+            return self.exposure(exposure);
+        }
+        if let Reason::Decision { decision, expected } = reason {
+            return self.decision(decision, *expected);
+        }
         if let Reason::Exception { service, exception } = reason {
             return vec![self.capitalized(&exception_sentence(*exception, service, locale))];
         }
@@ -62,25 +68,16 @@ impl AnswerWords<'_> {
             }
             Reason::UpdateReaction { update, .. } => self.obstacles().update_reaction(update)?,
             Reason::MissedHeartbeats => say!(locale, "incident-missed-heartbeats"),
-            Reason::DrainedAll { service, replicas, node } => {
-                say!(
-                    locale,
-                    "incident-drained-all",
-                    service,
-                    count = *replicas,
-                    host = objects.node_name(*node)
-                )
+            Reason::Duration { service, breakdown } => {
+                say!(locale, "exposure-duration", service, parts = breakdown_text(breakdown, locale))
             }
-            Reason::OneHost { service, replicas, host } => {
-                say!(
-                    locale,
-                    "incident-one-host",
-                    service,
-                    count = *replicas,
-                    host = objects.names().host(*host)
-                )
+            Reason::ScaledDown { service, removed, has_preference } => {
+                self.scaled_down(service, removed, *has_preference)
             }
-            Reason::OnlyReplica { service } => say!(locale, "incident-one-replica", service),
+            Reason::UnusableBranch { label, value, nodes } => {
+                self.unusable_branch(label, value.as_deref(), nodes)
+            }
+            Reason::StillCounted => say!(locale, "placed-cannot-report"),
             Reason::Absent { hosts, is_lasting } => {
                 say!(
                     locale,
@@ -183,7 +180,11 @@ impl AnswerWords<'_> {
                 let targets = (!targets.is_empty()).then(|| self.list(targets.iter().cloned()).0);
                 say!(locale, "origin-image-volume", path, targets)
             }
-            Reason::Exception { .. } | Reason::Requests(_) | Reason::Anomaly(_) => return None,
+            Reason::Exposure(_)
+            | Reason::Decision { .. }
+            | Reason::Exception { .. }
+            | Reason::Requests(_)
+            | Reason::Anomaly(_) => return None,
         })
     }
 

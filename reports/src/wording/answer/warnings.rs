@@ -133,6 +133,11 @@ impl AnswerWords<'_> {
                     Some(say!(locale, "pitfall-nodes-skipped.repair")),
                 )
             }
+            Pitfall::MixedRelease { service, others, command } => {
+                let (others, event) =
+                    (self.list(others.iter().cloned()).0, self.dated_entry(*command).unwrap_or_default());
+                (say!(locale, "pitfall-mixed-release", service, others, event), None)
+            }
             Pitfall::JobNotRepeated { service } => (
                 say!(locale, "pitfall-job-not-repeated", service),
                 Some(say!(locale, "pitfall-job-not-repeated.repair")),

@@ -1,9 +1,8 @@
-//! The section on late answers and slow periods: their causes, and what prevents them.
+//! The section on late answers and slow periods, with their causes.
 use sim_core::metrics::impact::LatencyRise;
 
-use super::remedy::SHOWN_MAX;
 use crate::analysis::blame::{Cause, Delay};
-use crate::analysis::losses::{Losses, Remedy};
+use crate::analysis::losses::Losses;
 use crate::say;
 use crate::wording::locale::Locale;
 use crate::wording::text::{Text, Tone, on_one_line};
@@ -12,13 +11,7 @@ use crate::wording::text::{Text, Tone, on_one_line};
 const LISTED_MAX: usize = 12;
 
 /// Adds a section with the first of these delays, if there are any.
-pub(crate) fn append_delays(
-    text: &mut Text,
-    losses: &Losses<'_>,
-    delays: &[Delay],
-    remedies: &[Remedy],
-    locale: Locale,
-) {
+pub(crate) fn append_delays(text: &mut Text, losses: &Losses<'_>, delays: &[Delay], locale: Locale) {
     let recording = losses.run.recording;
     if !delays.is_empty() {
         text.section(&say!(locale, "report-delays"));
@@ -28,11 +21,6 @@ pub(crate) fn append_delays(
         text.line(Tone::Plain, format!("  {}", on_one_line(&sentence(delay, &cause, locale))));
         if let Some(line) = cause.evidence_line(locale) {
             text.line(Tone::Faint, format!("    {line}"));
-        }
-        for advice in losses.tested_advice(delay.blame, &delay.requests, remedies).iter().take(SHOWN_MAX) {
-            let result = advice.result(recording.census.names(), locale);
-            let line = say!(locale, "delay-avoidable", with = advice.with(), left = advice.after, result);
-            text.line(Tone::Good, format!("    {line}"));
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::{Run, say};
 /// Gossip that gets through has told all nodes of a task within this time.
 const GOSSIP_TIME_MAX: SimDuration = SimDuration::from_secs(15);
 
-/// An imperative sentence. None if the reason passes by itself, or has a deeper cause with a repair of its own.
+/// An imperative sentence. None if the reason passes by itself, has a deeper cause with a repair of its own, or says all that advice could.
 pub(crate) fn manual_repair(
     share: &ReasonShare,
     has_load_balancer: bool,
@@ -50,12 +50,7 @@ pub(crate) fn manual_repair(
         RequestReason::Firewall(Dropped::DataPort(port)) => say!(locale, key, port),
         RequestReason::Firewall(Dropped::GossipPort) => say!(locale, "reason-firewall.repair-gossip"),
         RequestReason::Firewall(Dropped::Esp) => say!(locale, "reason-firewall.repair-esp"),
-        RequestReason::GossipLost
-        | RequestReason::LinkCut
-        | RequestReason::LinkLossy
-        | RequestReason::LinkSlow => {
-            say!(locale, "reason-link-cut.repair", between = words.between())
-        }
+
         RequestReason::NodeDown | RequestReason::EngineStopped if has_load_balancer => {
             say!(locale, "reason-node-down.repair-checks")
         }
@@ -64,14 +59,10 @@ pub(crate) fn manual_repair(
             say!(locale, "reason-stale-node.repair")
         }
         RequestReason::ClientInOverlay
-        | RequestReason::NoService
         | RequestReason::NotListening
         | RequestReason::StoppedListening
         | RequestReason::EndedMidRequest(Ending::Stopped)
         | RequestReason::Overloaded { .. }
-        | RequestReason::SlowProgram
-        | RequestReason::Hang
-        | RequestReason::ErrorResponse
         | RequestReason::CallLimit
         | RequestReason::ManyShortWaits
         | RequestReason::ConnectionIdle
@@ -79,7 +70,15 @@ pub(crate) fn manual_repair(
         RequestReason::TasksUnknown if share.period.end.since(share.period.start) >= GOSSIP_TIME_MAX => {
             say!(locale, key)
         }
-        RequestReason::PortMoving { .. }
+        RequestReason::GossipLost
+        | RequestReason::LinkCut
+        | RequestReason::LinkLossy
+        | RequestReason::LinkSlow
+        | RequestReason::NoService
+        | RequestReason::SlowProgram
+        | RequestReason::Hang
+        | RequestReason::ErrorResponse
+        | RequestReason::PortMoving { .. }
         | RequestReason::NameLost { .. }
         | RequestReason::NoRoutingMesh
         | RequestReason::NoReplica { .. }

@@ -14,7 +14,7 @@ use crate::wording::text::{Text, Tone};
 const SHOWN_MAX: usize = 5;
 
 impl Answer<'_> {
-    /// True if the text lists findings, whose fixes come from [`with_remedies`](Self::with_remedies).
+    /// True if it lists findings, whose fixes come from [`with_remedies`](Self::with_remedies).
     #[must_use]
     pub fn lists_incidents(&self) -> bool {
         !self.findings().is_empty()
@@ -26,19 +26,27 @@ impl Answer<'_> {
         Some(self.recording().census.service_name(service))
     }
 
-    /// The findings that concern the subject, if it is a service.
+    /// The findings that concern the subject, if it is a service or a traffic source.
     pub(crate) fn findings(&self) -> Vec<&Finding> {
-        let (Subject::Service(service), Some(answer)) = (self.subject, &self.of_run) else {
-            return Vec::new();
-        };
-        answer.findings_of(service)
+        match (self.subject, &self.of_run) {
+            (Subject::Service(service), Some(answer)) => answer.findings_of(service),
+            (Subject::Traffic(source), Some(answer)) => {
+                answer.findings.iter().filter(|finding| finding.sources.contains(&source)).collect()
+            }
+            _ => Vec::new(),
+        }
     }
 
     pub(super) fn append_incidents(&self, text: &mut Text) {
-        let (Subject::Service(service), Some(answer)) = (self.subject, &self.of_run) else { return };
+        let Some(answer) = &self.of_run else { return };
         let locale = self.narrator.locale;
         let words = AnswerWords::new(answer, locale);
-        let (findings, warnings) = (answer.findings_of(service), words.warnings_of(service));
+        let findings = self.findings();
+        let warnings = if let Subject::Service(service) = self.subject {
+            words.warnings_of(service)
+        } else {
+            Vec::new()
+        };
         if findings.is_empty() && warnings.is_empty() {
             return;
         }

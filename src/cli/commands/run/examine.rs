@@ -13,7 +13,7 @@ use crate::arguments::RunArguments;
 use crate::commands::{end_of_comparison, simulate, stack_for_both};
 use crate::failure::CliError;
 use crate::source::ScenarioSource;
-use crate::ties::{self, Wanted};
+use crate::ties;
 use crate::{advice, progress};
 
 /// What further runs have shown about a run.
@@ -52,8 +52,8 @@ pub(super) fn examine(
 
     // The check of ties runs beside the search for advice. Both can take seconds, in which the user can read the story.
     let tie_check = (!arguments.no_tie_check).then(|| TieCheck::new(scenario, outcome, Scope::Run));
-    let wanted = if writes_json(arguments) { Wanted::All } else { Wanted::Line };
-    let (ties, remedies) = ties::effects_beside(tie_check, wanted, || {
+
+    let (ties, remedies) = ties::effects_beside(tie_check, || {
         print_story_early(arguments, loaded, outcome)?;
         Ok::<_, CliError>(if wants_advice { advice::remedies(scenario, outcome) } else { Vec::new() })
     });

@@ -148,16 +148,9 @@ pub(super) fn page_data(
     };
     let scenario = examined.extended.as_ref().unwrap_or(scenario);
     let (longer, view) = simulate(scenario, &run.scenario.file, || continued(scenario, end, locale))?;
-    // What a remedy saves was counted in the planned run.
-    let mut tallies = longer.recording.tallies.iter().zip(&run.recording.tallies);
-    let has_same_requests = tallies.all(|(longer, planned)| longer.total() == planned.total());
-    // Only those that it advises have had all their runs.
-    let advised =
-        examined.remedies.iter().zip(reports::analysis::losses::is_advised(run, &examined.remedies));
-    let advised = advised.filter(|(_, is_advised)| *is_advised && has_same_requests);
-    let remedies: Vec<_> = advised.map(|(remedy, _)| remedy.clone()).collect();
+    // The fixes were tried for the planned run, so the longer one has none.
     let longer = Run { recording: &longer.recording, view: longer.simulation.view(), ..*run };
-    Ok(data(&RunAnswer::of(&longer).with_remedies(&remedies), &view))
+    Ok(data(&RunAnswer::of(&longer), &view))
 }
 
 /// Runs a scenario again, up to a later end.

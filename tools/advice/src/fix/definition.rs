@@ -74,6 +74,17 @@ impl Definition<'_> {
         self.list_flags("--constraint", old, new)
     }
 
+    /// Adds a placement preference. `all` are the preferences afterwards.
+    pub(super) fn preference(&self, added: &str, all: &[String]) -> Edit {
+        if let Definition::Stack { .. } = self {
+            return self.list(
+                "deploy.placement.preferences",
+                all.iter().map(|label| format!("{{ spread: {} }}", scalar(label))),
+            );
+        }
+        self.flag(&format!("{} {}", self.adding("--placement-pref"), quote(&format!("spread={added}"))))
+    }
+
     /// Leaves a network, joins one, or both. `all` are the networks afterwards.
     pub(super) fn network(&self, old: Option<&String>, new: Option<&String>, all: &[String]) -> Vec<Edit> {
         let Definition::Stack { stack, files, .. } = self else {

@@ -29,6 +29,13 @@ pub(super) fn compare(
         };
         steps.add_for(service, fix, definition.constraint(old, new, after));
     }
+    let [before, after] =
+        specs.map(|spec| spec.task.placement.as_ref().map_or(&[][..], |all| &all.preferences));
+    for added in after.iter().filter(|preference| !before.contains(preference)) {
+        let label = added.strip_prefix("node.labels.").unwrap_or(added).to_owned();
+        steps.add_for(service, ServiceFix::Spread(label), [definition.preference(added, after)]);
+    }
+
     let networks = |create: &ServiceCreate| create.networks.iter().map(|to| to.network.clone()).collect();
     let [before, after]: [Vec<String>; 2] = [old, new].map(networks);
     for left in before.iter().filter(|name| !after.contains(name)) {

@@ -2,6 +2,7 @@
 use std::sync::Arc;
 
 use scenarios::profile::keeps_data;
+use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::model::command::SpecChange;
 use sim_core::model::{ServiceSpec, Setup};
 
@@ -11,6 +12,8 @@ use crate::draft::Draft;
 use crate::draft::timeline::{MARGIN, When};
 
 const MIB: u64 = 1 << 20;
+/// The most labels of nodes over which a spread is tried.
+const LABELS_MAX: usize = 6;
 
 pub(crate) const SPREAD: Rule = Rule {
     name: "spread",
@@ -32,6 +35,31 @@ fn spread(draft: &mut Draft) -> Option<Change> {
     draft.has_final_replicas = true;
     let has_changed = draft.set_flag(&SpecChange::MaxReplicasPerNode(limit));
     has_changed.then(|| Change::Settings(vec![ServiceOption::MaxReplicasPerNode.set_to(limit)]))
+}
+
+pub(crate) const SPREAD_BY_LABEL: Rule = Rule {
+    name: "placement preference",
+    explanation: "A preference spreads the replicas over the values of a label that differs among the nodes, such as their zone.",
+    prevents: NO_TASK,
+    variants: LABELS_MAX,
+    ..Rule::new(DataRisk::Relocation, spread_by_label)
+};
+
+fn spread_by_label(draft: &mut Draft) -> Option<Change> {
+    let mut values = SortedMap::<&String, SortedSet<&String>>::new();
+    for (key, value) in draft.setup.hosts.values().flat_map(|host| &host.labels) {
+        values.entry(key).or_default().insert(value);
+    }
+    values.retain(|_, values| values.len() > 1);
+    let label = format!("node.labels.{}", values.keys().nth(draft.variant)?);
+
+    let is_spread = draft
+        .versions()
+        .flat_map(|spec| &spec.task.placement)
+        .any(|placement| placement.preferences.contains(&label));
+    let applies = draft.replicas_max()? > 1 && !is_spread;
+    let flag = SpecChange::Preferences { add: vec![label.clone()], remove: Vec::new() };
+    (applies && draft.set_flag(&flag)).then_some(Change::Spread(label))
 }
 
 pub(crate) const RESERVE_MEMORY: Rule = Rule {
@@ -106,6 +134,7 @@ fn correct_constraint(draft: &mut Draft) -> Option<Change> {
 pub(crate) const REMOVE_CONSTRAINT: Rule = Rule {
     name: "constraint",
     explanation: "A constraint that no available node meets is removed. Not if the service mounts anything of its node.",
+    weight: 3,
     ..Rule::new(DataRisk::Relocation, remove_constraint)
 };
 
@@ -144,11 +173,13 @@ pub(crate) const MOVE_BEFORE_DRAIN: Rule = Rule {
     name: "move before a drain",
     explanation: "A drain ignores `start-first`, so an update moves the tasks off the node before it is drained.",
     caveat: Some("repair-caveat-drain"),
+    is_precaution: true,
     ..Rule::new(DataRisk::Concurrency, move_before_drain)
 };
 
 fn move_before_drain(draft: &mut Draft) -> Option<Change> {
-    let constraint = format!("node.hostname!={}", draft.evidence.inactive_node.as_ref()?);
+    let constraint =
+        format!("node.hostname!={}", draft.evidence.drained_node.as_ref().filter(|_| draft.starts_first())?);
     let period = draft.evidence.period.as_ref()?;
     let lead = period.end.since(period.start) + MARGIN;
     let change = SpecChange::Constraints { add: vec![constraint.clone()], remove: Vec::new() };

@@ -4,6 +4,7 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::command::SpecChange;
 use sim_core::model::program::check::CheckVerdict;
 use sim_core::model::setup::OnStop;
+use sim_core::model::spec::HealthConfig;
 use sim_core::model::{Failure, ServiceSpec};
 
 use super::{DataRisk, Rule, Symptom};
@@ -91,6 +92,31 @@ fn add_health_check(draft: &mut Draft, listens_after: SimDuration, may_hang: boo
         settings.push(ServiceOption::HealthStartPeriod.set_to(format!("{seconds}s")));
     }
     Some(Change::Settings(settings))
+}
+
+pub(crate) const QUICKER_CHECK: Rule = Rule {
+    name: "health check interval",
+    explanation: "A health check that runs every 3 s and waits 2 s notices sooner that a program hangs, or that it is ready.",
+    options: &[ServiceOption::HealthInterval, ServiceOption::HealthTimeout],
+    prevents: &[Failure::Hangs],
+    caveat: Some("repair-caveat-quick-check"),
+    ..Rule::new(DataRisk::Interruption, quicker_check)
+};
+
+fn quicker_check(draft: &mut Draft) -> Option<Change> {
+    let (interval, timeout) = (SimDuration::from_secs(3), SimDuration::from_secs(2));
+    let check =
+        HealthConfig::merged(draft.container()?.health.as_ref(), draft.program()?.health.check.as_ref())?;
+    if check.interval.is_some_and(|current| current <= interval.times(2)) {
+        return None;
+    }
+
+    draft.set_flag(&SpecChange::HealthInterval(interval));
+    draft.set_flag(&SpecChange::HealthTimeout(timeout));
+    Some(Change::Settings(vec![
+        ServiceOption::HealthInterval.set_to(interval),
+        ServiceOption::HealthTimeout.set_to(timeout),
+    ]))
 }
 
 pub(crate) const STOP_GRACE_PERIOD: Rule = Rule {

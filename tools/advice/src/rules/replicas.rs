@@ -31,6 +31,7 @@ pub(crate) const TWICE_THE_REPLICAS: Rule = Rule {
     options: &[ServiceOption::Replicas],
     prevents: &[Failure::TooSlow, Failure::QueueFull],
     prevents_delays: true,
+    weight: 2,
     ..Rule::new(DataRisk::Concurrency, twice_the_replicas)
 };
 
@@ -41,7 +42,7 @@ fn twice_the_replicas(draft: &mut Draft) -> Option<Change> {
 
 pub(crate) const FOUR_TIMES_THE_REPLICAS: Rule = Rule {
     explanation: "Four times as many replicas share a load that is too much for twice as many.",
-    weight: 2,
+    weight: 4,
     edit: four_times_the_replicas,
     ..TWICE_THE_REPLICAS
 };

@@ -29,6 +29,24 @@ fn restart_always(draft: &mut Draft) -> Option<Change> {
     change_policy(draft, &SpecChange::RestartCondition(RestartCondition::Any), setting, is_wrong)
 }
 
+pub(crate) const RESTART_ON_FAILURE: Rule = Rule {
+    name: "restart condition",
+    explanation: "A program that runs once is started again if it fails or loses its node before it has finished.",
+    options: &[ServiceOption::RestartCondition],
+    caveat: Some("repair-caveat-repeats-work"),
+    repeats_program: true,
+    ..Rule::new(DataRisk::Rescheduling, restart_on_failure)
+};
+
+fn restart_on_failure(draft: &mut Draft) -> Option<Change> {
+    if !is_meant_to_end(draft) {
+        return None;
+    }
+    let is_wrong = |policy: RestartPolicy| policy.condition == RestartCondition::None;
+    let setting = ServiceOption::RestartCondition.set_to("on-failure");
+    change_policy(draft, &SpecChange::RestartCondition(RestartCondition::OnFailure), setting, is_wrong)
+}
+
 /// No limit on the number of restarts.
 pub const UNLIMITED_RESTARTS: Rule = Rule {
     name: "restart attempts",
@@ -67,17 +85,26 @@ pub(crate) const RUN_JOB_AGAIN: Rule = Rule {
     explanation: "`service update --force` runs a job again whose task is on a lost node. That repeats the work that was done.",
     caveat: Some("repair-caveat-repeats-work"),
     repeats_program: true,
-    ..Rule::new(DataRisk::Relocation, force_update)
+    weight: 2,
+    ..Rule::new(DataRisk::Relocation, |draft| force_update(draft, true))
 };
 
 pub(crate) const FORCE_UPDATE: Rule = Rule {
     name: "forced update",
-    explanation: "`service update --force` replaces a task that the scheduler no longer tries to place, or one too many. It restarts the other tasks too.",
+    explanation: "`service update --force` replaces a task that the scheduler no longer tries to place, one too many, or tasks that are spread unevenly. It restarts the other tasks too.",
     repeats_program: true,
-    ..Rule::new(DataRisk::Relocation, force_update)
+    weight: 2,
+    ..Rule::new(DataRisk::Relocation, |draft| force_update(draft, false))
 };
 
-fn force_update(draft: &mut Draft) -> Option<Change> {
+/// A forced update only ends a state that would last. `is_for_work` says whether it is for a program that is meant to end.
+fn force_update(draft: &mut Draft, is_for_work: bool) -> Option<Change> {
+    if !draft.evidence.is_lasting
+        || draft.versions().next().is_none()
+        || is_meant_to_end(draft) != is_for_work
+    {
+        return None;
+    }
     draft.add_update(When::After, &["--force"], SpecChange::Force)
 }
 

@@ -1,63 +1,115 @@
 //! Takes the values for the repairs of a setback from a run. Nodes are read as they are at its end: a value that is outdated
 //! only costs a trial.
+use std::ops::Range;
+
 use reports::analysis::constraint_sets::{ConstraintSets, Mismatch};
-use reports::analysis::setbacks::SetbackKind;
+use reports::analysis::remedy::{Goal, HarmMeasure};
+use reports::analysis::setbacks::{Setback, SetbackKind};
 use scenarios::runner::RunOutcome;
 use sim_core::kernel::{SimDuration, SimTime, SortedSet};
 use sim_core::metrics::conditions::Conditions;
-use sim_core::metrics::obstacles::{Trigger, UpdateReaction};
+use sim_core::metrics::obstacles::{GapEnd, Trigger, UpdateReaction};
 use sim_core::model::constraint::{Operator, label_name};
 use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::model::{
-    Availability, HostId, NodeId, NodeRole, NodeState, Resources, ServiceMode, ServiceSpec, Setup, TaskState,
+    Availability, HostId, NodeId, NodeRole, NodeState, Resources, ServiceId, ServiceMode, ServiceSpec, Setup,
+    TaskState,
 };
 use sim_core::{Recording, Store};
 
-use super::Target;
 use crate::draft::timeline::MARGIN;
 use crate::evidence::{Evidence, NodeLabel};
-use crate::repairs::Problem;
 
 const LABEL_PREFIX: &str = "node.labels.";
 
-/// All that the rules for a problem may need.
-pub(super) fn gather(target: &Target, problem: Problem, outcome: &RunOutcome) -> Evidence {
-    let (recording, view, setback) = (&outcome.recording, outcome.simulation.view(), &target.setback);
-    let spec = recording.specs.until(&target.service, setback.period.end).next_back();
-    let has_ports =
-        spec.and_then(|spec| spec.endpoint.as_ref()).is_some_and(|endpoint| !endpoint.ports.is_empty());
+/// All that rules may need to know about a setback of a service.
+pub(super) fn gather(service: &str, setback: &Setback, outcome: &RunOutcome) -> Evidence {
+    let (recording, view) = (&outcome.recording, outcome.simulation.view());
     let mut evidence = Evidence {
         period: Some(setback.period.clone()),
-        may_leave_data: view.setup().hosts.len() > 1,
-        has_users: has_ports || view.setup().traffic.iter().any(|source| source.service == target.service),
-        ran_for: ran_for(target),
-        silence: silence(target, recording),
-        ..Evidence::default()
+        is_lasting: setback.is_lasting,
+        too_soon: too_soon(setback, recording),
+        ran_for: ran_for(setback),
+        silence: silence(setback, recording),
+        ..of_service(service, recording)
     };
     if let Some(remaining) = setback.recovery().and_then(|recovery| recovery.remaining) {
         let began = setback.period.end.since(setback.period.start).saturating_sub(remaining.time);
         evidence.period = Some(setback.period.start + began..setback.period.end);
     }
-    if let Some((spec, store)) = spec.zip(view.store()) {
-        let sets = ConstraintSets::of(&spec.task.constraints(), store, view.seed());
-        Nodes { target, spec, sets, store, recording }.add_to(&mut evidence);
-    }
-    if let Problem::Obstacle(Obstacle::NeededService { provider, .. }) = problem {
-        evidence.provider = provider.map(|id| recording.census.service_name(id));
-    } else if let (Problem::Drain, Some(Trigger::Drain(node))) =
-        (problem, setback.recovery().map(|recovery| recovery.trigger))
+
+    if let Some((spec, store)) =
+        recording.specs.until(service, setback.period.end).next_back().zip(view.store())
     {
-        evidence.inactive_node = recording.census.node(node).map(|node| hostname(node.host, view.setup()));
-    } else if matches!(
-        problem,
-        Problem::QuorumGap
-            | Problem::QuorumGone
-            | Problem::SwarmGone
-            | Problem::Obstacle(Obstacle::NoQuorum { .. })
-    ) {
-        add_managers(&mut evidence, target, recording, view.setup());
+        let sets = ConstraintSets::of(&spec.task.constraints(), store, view.seed());
+        Nodes { service: setback.service, spec, sets, store, recording }.add_to(&mut evidence);
+    }
+
+    let mut obstacles = setback
+        .failure
+        .map(|failure| failure.obstacle)
+        .into_iter()
+        .chain(setback.obstacle.map(|part| part.obstacle));
+    if let Some(Obstacle::NeededService { provider, .. }) =
+        obstacles.find(|obstacle| obstacle.kind() == ObstacleKind::NeededService)
+    {
+        evidence.provider = provider.map(|id| recording.census.service_name(id));
+    }
+    if let Some(Trigger::Drain(node)) = setback.recovery().map(|recovery| recovery.trigger) {
+        evidence.drained_node = recording.census.node(node).map(|node| hostname(node.host, view.setup()));
+    }
+    if setback.obstacle.is_some_and(|part| part.kind == ObstacleKind::NoQuorum) {
+        add_managers(&mut evidence, setback, recording, view.setup());
     }
     evidence
+}
+
+/// What rules may need to know about a service that has no setback. A failed expectation lasts.
+pub(crate) fn of_goal(goal: &Goal, outcome: &RunOutcome) -> Evidence {
+    let is_lasting =
+        goal.is_lasting || goal.aims.iter().all(|aim| matches!(aim.measure, HarmMeasure::Expectation(_)));
+    Evidence {
+        period: Some(goal.period.clone()),
+        is_lasting,
+        ..of_service(&goal.service, &outcome.recording)
+    }
+}
+
+/// What holds for a service whatever has harmed it. In doubt, a further task may land on a node without its data.
+fn of_service(service: &str, recording: &Recording) -> Evidence {
+    let sent = recording.tallies.iter().filter(|tally| tally.total().failed() > 0);
+    let last_request =
+        sent.filter_map(|tally| Some(tally.seconds().filter(|(_, counts)| counts.sent > 0).last()?.0)).min();
+    Evidence {
+        observed_until: Some(last_request.unwrap_or(recording.ended)),
+        may_leave_data: recording.setup.hosts.len() > 1,
+        has_users: has_users(service, recording),
+        ..Evidence::default()
+    }
+}
+
+/// True if a service publishes a port, or gets requests.
+pub(super) fn has_users(service: &str, recording: &Recording) -> bool {
+    let endpoint =
+        recording.specs.until(service, recording.ended).next_back().and_then(|spec| spec.endpoint.as_ref());
+    endpoint.is_some_and(|endpoint| !endpoint.ports.is_empty())
+        || recording.setup.traffic.iter().any(|source| source.service == service)
+}
+
+/// From the command or fault behind a setback until the replicas and hosts were back that earlier ones had taken. None if none were away.
+fn too_soon(setback: &Setback, recording: &Recording) -> Option<Range<SimTime>> {
+    let time = recording.fact(setback.entry?)?.time;
+    let instant = time..time + SimDuration::from_nanos(1);
+    let gaps =
+        setback.service.into_iter().flat_map(|service| recording.obstacles().gaps_during(service, &instant));
+    let of_replicas =
+        gaps.filter(|gap| gap.period.start < time && gap.end == GapEnd::Healed).map(|gap| gap.period.end);
+
+    let faults = recording.census.faults();
+    let ends = faults.all().iter().filter(|end| end.time > time);
+    let of_hosts = ends
+        .filter(|end| end.ends.and_then(|fault| faults.get(fault)).is_some_and(|fault| fault.time < time));
+    of_replicas.chain(of_hosts.map(|end| end.time)).max().map(|end| time..end)
 }
 
 pub(super) fn hostname(host: HostId, setup: &Setup) -> String {
@@ -66,8 +118,8 @@ pub(super) fn hostname(host: HostId, setup: &Setup) -> String {
 }
 
 /// How long the failed task of an update had been running.
-fn ran_for(target: &Target) -> Option<SimDuration> {
-    let SetbackKind::Update(update) = &target.setback.kind else { return None };
+fn ran_for(setback: &Setback) -> Option<SimDuration> {
+    let SetbackKind::Update(update) = &setback.kind else { return None };
     let failed = update.failure?;
     if let UpdateReaction::AfterMonitor { ran_for, .. } = failed.reaction {
         Some(ran_for)
@@ -77,23 +129,23 @@ fn ran_for(target: &Target) -> Option<SimDuration> {
 }
 
 /// The length of the fault behind a setback. None if it never ends.
-fn silence(target: &Target, recording: &Recording) -> Option<SimDuration> {
+fn silence(setback: &Setback, recording: &Recording) -> Option<SimDuration> {
     let faults = recording.census.faults();
-    let fault = faults.get(target.setback.entry?)?;
+    let fault = faults.get(setback.entry?)?;
     let mut later = faults.all().iter().filter(|later| later.time > fault.time);
     let end = later.find(|later| later.ends == Some(fault.id) || later.kind.undoes(&fault.kind))?;
     Some(end.time.since(fault.time))
 }
 
-/// Adds when the quorum was lost, and the changes of roles that may have kept it. Without a quorum nothing is committed, so the
+/// Adds when the quorum was lost, and the roles of the nodes then. Without a quorum nothing is committed, so the
 /// nodes are still as they were before.
-fn add_managers(evidence: &mut Evidence, target: &Target, recording: &Recording, setup: &Setup) {
+fn add_managers(evidence: &mut Evidence, setback: &Setback, recording: &Recording, setup: &Setup) {
     let runs = recording.obstacles().managers().chunk_by(|first, next| {
         first.period.end == next.period.start && first.obstacle.kind() == next.obstacle.kind()
     });
     let losses = runs.filter(|run| run[0].obstacle.kind() == ObstacleKind::NoQuorum);
     let mut periods = losses.map(|run| run[0].period.start..run[run.len() - 1].period.end);
-    evidence.period = periods.find(|period| period.end > target.setback.period.start);
+    evidence.period = periods.find(|period| period.end > setback.period.start);
 
     // Nobody knows beforehand which of the working managers will fail.
     let began = evidence.period.as_ref().map_or(SimTime::ZERO, |period| period.start);
@@ -102,22 +154,22 @@ fn add_managers(evidence: &mut Evidence, target: &Target, recording: &Recording,
         &recording.census,
     );
     let was_well = |host| before.around(host).is_empty();
-    let (mut managers, mut workers) = (0, Vec::new());
+    let with_zone = |host| (hostname(host, setup), setup.hosts[host].zone);
     for (_, node) in recording.census.nodes().filter(|(_, node)| !node.removed) {
         match (node.role, node.state == NodeState::Ready) {
-            (NodeRole::Manager, is_ready) if is_ready || was_well(node.host) => managers += 1,
+            (NodeRole::Manager, is_ready) if is_ready || was_well(node.host) => {
+                evidence.managers.push(with_zone(node.host))
+            }
             (NodeRole::Manager, _) => evidence.dead_managers.push(hostname(node.host, setup)),
-            (NodeRole::Worker, true) => workers.push(hostname(node.host, setup)),
+            (NodeRole::Worker, true) => evidence.workers.push(with_zone(node.host)),
             (NodeRole::Worker, false) => {}
         }
     }
-    let wanted: usize = if managers < 3 { 3 } else { managers | 1 };
-    evidence.workers_to_promote = workers.get(..wanted - managers).unwrap_or_default().to_vec();
 }
 
 /// The nodes as the scheduler sees them for one service.
 struct Nodes<'a> {
-    target: &'a Target,
+    service: Option<ServiceId>,
     spec: &'a ServiceSpec,
     sets: ConstraintSets<'a>,
     store: &'a Store,
@@ -130,7 +182,7 @@ impl Nodes<'_> {
         let available: Vec<NodeId> =
             matching.iter().copied().filter(|node| self.is_available(*node)).collect();
         let mut tasks = self.recording.census.tasks();
-        let has_run = tasks.any(|(_, task)| task.service == self.target.setback.service && task.has_run);
+        let has_run = tasks.any(|(_, task)| task.service == self.service && task.has_run);
         evidence.may_leave_data &= has_run && matching.len() != 1;
         evidence.suitable_nodes = available.len() as u64;
         evidence.fitting_memory_bytes = self.fitting(&available, |resources| resources.memory_bytes);
@@ -190,9 +242,7 @@ impl Nodes<'_> {
             let capacity = amount(self.store.node(*node)?.description.as_ref()?.resources.as_ref()?);
             let others = self.store.tasks_of_node(*node).filter(|task| {
                 let entry = self.recording.census.task(task.id);
-                entry.is_some_and(|entry| {
-                    entry.service != self.target.setback.service && entry.state <= TaskState::Running
-                })
+                entry.is_some_and(|entry| entry.service != self.service && entry.state <= TaskState::Running)
             });
             let reservations = others.filter_map(|task| task.spec.resources.as_ref()?.reservations.as_ref());
             free.push(reservations.map(amount).fold(capacity, i64::saturating_sub).max(0));

@@ -22,11 +22,11 @@ use sim_core::model::obstacle::{Obstacle, ObstacleKind, PlacementFilter};
 use sim_core::model::{Absence, DataEvent, DataState, NodeRole, ObjectId, ServiceMode, Storage, UpdateOrder};
 use sim_core::{Recording, View};
 
-use super::{Target, anomalies};
+use super::{Case, CaseHarm, anomalies};
 use crate::repairs::{AnomalyProblem, HostProblem, Problem};
 
 /// The most setbacks of a run that get repairs.
-const TARGETS_MAX: usize = 24;
+const CASES_MAX: usize = 60;
 /// With Swarm's defaults, no election and no detection of a loss takes this long.
 const FAILOVER_MAX: SimDuration = SimDuration::from_secs(35);
 /// A routine step that takes this long for one replica is worth shortening.
@@ -35,7 +35,7 @@ const LONG_STEP: SimDuration = SimDuration::from_secs(20);
 const LONG_RESTART_DELAY: SimDuration = SimDuration::from_secs(10);
 
 /// The setbacks that are incidents or delays, or in which a service was down or lost requests, the longest first.
-pub(super) fn targets(outcome: &RunOutcome, roles: &Roles, anomalies: &[Anomaly]) -> Vec<Target> {
+pub(super) fn of_setbacks(outcome: &RunOutcome, roles: &Roles, anomalies: &[Anomaly]) -> Vec<Case> {
     let (recording, view) = (&outcome.recording, outcome.simulation.view());
     let impact = recording.impact();
     let by_id: SortedMap<_, _> =
@@ -46,7 +46,7 @@ pub(super) fn targets(outcome: &RunOutcome, roles: &Roles, anomalies: &[Anomaly]
     });
     let has_lost_node =
         setbacks.iter().any(|setback| setback.is_lasting && matches!(setback.kind, SetbackKind::Nodes(_)));
-    let mut targets = Vec::new();
+    let mut cases = Vec::new();
     for setback in setbacks {
         let impact = setback.service.and_then(|id| by_id.get(&id).copied());
         let service = impact.map_or("", |service| &service.name);
@@ -64,14 +64,16 @@ pub(super) fn targets(outcome: &RunOutcome, roles: &Roles, anomalies: &[Anomaly]
             *problem != Problem::Eviction
                 || !has_lost_node && !anomalies::has_run_twice(&setback, service, anomalies)
         });
-        if !problems.is_empty() {
-            targets.push(Target { setback, service: service.to_owned(), problems });
-        }
-        if targets.len() == TARGETS_MAX {
+        cases.push(Case {
+            harm: CaseHarm::Setback(Box::new(setback)),
+            service: service.to_owned(),
+            problems,
+        });
+        if cases.len() == CASES_MAX {
             break;
         }
     }
-    targets
+    cases
 }
 
 /// The kinds of harm to the data of each service.
@@ -380,8 +382,7 @@ impl Reading<'_> {
                 (can_be_spread && gaps.all(|gap| gap.trigger == recovery.trigger))
                     .then_some(Problem::Gathered)
             }
-            // With traffic, the advice against lost requests has more exact figures.
-            Trigger::Replacement => self.recording.tallies.is_empty().then_some(Problem::Replacement),
+            Trigger::Replacement => Some(Problem::Replacement),
             Trigger::Fault(fault) => {
                 let faults = self.recording.census.faults();
                 let time = faults.get(fault)?.time;
