@@ -1066,6 +1066,7 @@ headline-and-waiting = { $count ->
    *[other] { $state }; { $count } are waiting for a node.
   }
 headline-unnoticed = { $state }. No manager has noticed yet.
+headline-partly-unnoticed = { $state }. The managers have not yet noticed every lost host.
 headline-update = { $paused ->
     [0] Service { $name } is being updated: { $new } of { $wanted } tasks have the new version.
    *[other] The update of { $name } is paused: { $new } of { $wanted } tasks have the new version.
@@ -3407,7 +3408,7 @@ page-terminal-smaller = Smaller terminal
 page-editor-text = Text of { $file }
 page-editor-save = Save and close
 page-editor-discard = Discard
-page-editor-keys = Ctrl-S saves, Escape discards.
+page-editor-keys = Ctrl-S saves. Escape closes the editor and keeps your draft.
 page-pasted-title = Pasted commands
 page-pasted-about = The lab has guessed these commands and their hosts. Correct them as you go.
 page-pasted-progress = { $done } of { $count }
@@ -3430,6 +3431,11 @@ page-commands = Commands
 page-no-commands = No command has run so far.
 page-add-host = + host
 page-undo = Undo
+page-branches = Other branches ({ $count })
+page-branch = { $time }: { $line } ({ $count ->
+    [one] 1 line
+   *[other] { $count } lines
+  })
 page-share = Share
 page-save = Save
 page-save-about = Save this session as a scenario file
@@ -4422,6 +4428,7 @@ shell-background = Nothing runs in the background. Use docker's `--detach`, and 
 shell-arithmetic = It knows whole numbers, variables, + - * / %, comparisons, assignments and parentheses.
 shell-undone = Interrupted. The cluster and its clock are as they were before that line.
 shell-endless = Interrupted after { $count } commands, as with Ctrl-C.
+shell-interrupted-by-later = Interrupted by the next line, as with Ctrl-C. What docker has begun goes on.
 shell-straightened = Typographic dashes, quotes and spaces were read as plain ones.
 shell-time = The clock of the cluster is at { $time }.
 shell-watch = `watch` runs its command once. Use `sleep` to let time pass.
@@ -4794,6 +4801,7 @@ mission-seen-unfinished =
     .time_to_heal = Under Kubernetes, { $name } still lacks a replica in the end.
     .time_to_update = Under Kubernetes, the latest update of { $name } has not finished in the end.
 mission-seen-output = On { $host }, `{ $line }` printed this:
+mission-seen-unwanted = On { $host }, remove this:
 mission-seen-silence = On { $host }, `{ $line }` printed nothing.
 mission-seen-no-shell = `{ $line }` could not be run on { $host }.
 mission-seen-other = `{ $expected }` does not hold: { $seen }

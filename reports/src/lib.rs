@@ -32,6 +32,7 @@ pub use wording::story::{story, story_between, story_between_in, story_in};
 pub use wording::text::{Text, Tone};
 pub use wording::why::{Answer, UnknownSubject, why, why_in};
 pub use {
+    analysis::answer::only_reads,
     analysis::check_commands::hosts_of_check,
     analysis::mounts::WritableMount,
     analysis::remedy::Remedy,

@@ -85,6 +85,8 @@ tables! {
         until: Option<YamlText>,
         /// What must be true. A run fails if an expectation does not hold.
         expect: Vec<Spanned<ExpectationFile>>,
+        /// The texts of files that commands read, by their paths. They take precedence over the files beside the scenario.
+        files: NamedTable<YamlText>,
         /// What a Rust test has found with this scenario. Such tests write this key.
         counterexample: Option<Spanned<CounterexampleFile>>,
     }

@@ -43,8 +43,10 @@ use self::draft::{Draft, Progress};
 pub use self::grammar::grammar;
 pub use self::page::writing;
 pub(crate) use self::player::{AppliedAction, Player, Wording};
+pub use self::player::PlayedScript;
 pub use self::shell::Shell;
 pub use self::statements::{is_incomplete, is_page};
+use crate::embedded_files::EmbeddedFiles;
 use crate::{Cluster, Scenario, ScenarioErrors};
 
 /// The name of [`PLAYGROUND`].
@@ -72,9 +74,7 @@ pub fn translate(scenario: &mut Scenario, locale: Locale) {
 /// A session of the lab shell in the cluster of a scenario.
 #[derive(Clone)]
 pub struct Lab {
-    draft: Draft,
-    player: Player,
-}
+    draft: Draft, player: Player, files: EmbeddedFiles, }
 
 impl Lab {
     /// A session in a scenario that was read from `text`, with `seed` if that is not the seed of the text.
@@ -92,7 +92,7 @@ impl Lab {
         player.shell.has_ended = false;
         let draft =
             Draft { text: text.to_owned(), label: label.to_owned(), seed, until, entries: Vec::new() };
-        Lab { draft, player }
+        Lab { draft, player, files: EmbeddedFiles::of_text(text) }
     }
 
     /// Lets `why` answer in a language from now on.
@@ -117,7 +117,20 @@ impl Lab {
         (!self.player.has_too_many_tasks()).then_some(exchanges)
     }
 
-    /// The end of the scenario.
+    /// Like [`Lab::try_enter`], for scripts with their times. [`Lab::scenario`] does not have them.
+pub fn try_play(&mut self, more: u64, scripts: &[(SimTime, String)]) -> Option<Vec<Exchange>> {
+self.player.limit_tasks(more);
+let (before, mut not_understood) = (self.player.exchanges.len(), Vec::new());
+for (at, text) in scripts {
+self.player.play((*at, None, text.clone()), &Client::without_files());
+not_understood.append(&mut self.player.shell.not_understood);
+}
+
+self.player.shell.not_understood = not_understood;
+(!self.player.has_too_many_tasks()).then(|| self.player.exchanges.get(before..).unwrap_or_default().to_vec())
+}
+
+/// The end of the scenario.
     #[must_use]
     pub fn end_of_scenario(&self) -> SimTime {
         self.draft.until
@@ -171,7 +184,7 @@ impl Lab {
     ) -> Vec<Exchange> {
         let at = self.cluster().now().max(self.player.shell.ready);
         let before = self.player.exchanges.len();
-        self.player.play_with_progress((at, None, text.to_owned()), client, on_progress);
+        self.files.before(client, |client| self.player.play_with_progress((at, None, text.to_owned()), client, on_progress));
         let mut exchanges = self.player.exchanges.get(before..).unwrap_or_default().to_vec();
         self.player.withhold_hints(&mut exchanges);
         if !exchanges.is_empty() {

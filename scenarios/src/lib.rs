@@ -13,6 +13,7 @@ pub mod cluster;
 pub mod controllers;
 pub mod declared;
 pub mod edit;
+mod embedded_files;
 pub mod entries;
 mod error;
 pub mod expect;
@@ -52,6 +53,7 @@ pub mod zones;
 pub use cluster::Cluster;
 use docker_commands as docker;
 pub use docker_commands::{api, deploy_of_objects, shell, stack_deploy, suggest, units};
+pub use embedded_files::with_embedded_files;
 pub use error::{CommandProblem, Location, NameKind, Problem, ScenarioError, ScenarioErrors};
 pub use expect::{
     Bounds, ClusterCondition, CommandOutcome, ContainerCount, DataCondition, Expectation, ExpectationSubject,

@@ -11,6 +11,8 @@ use stacks::Client;
 
 pub(crate) use self::scripts::played_with;
 use self::scripts::resolve_and_play;
+use crate::embedded_files::EmbeddedFiles;
+use crate::file::ScenarioFile;
 use crate::fault_plan::FaultPlan;
 use crate::generated;
 use crate::known_images::{self, ImagesFile};
@@ -100,7 +102,9 @@ pub fn parse_without(
         file.timeline = kept.map(|(_, entry)| entry).collect();
         Ok::<_, ScenarioErrors>((file, written))
     };
-    let load = |file| client.with_file_budget(|client| resolve_and_play(file, &source, options, client));
+    let load = |file: &ScenarioFile| {
+let play = |client: &Client<'_>| resolve_and_play(file, &source, options, client);
+EmbeddedFiles::of_file(file).before(client, |client| client.with_file_budget(play)) };
     let (file, written) = read(&[])?;
     let mut scenario = load(&file)?;
     // Known images depend on the tags and settings of their services, which only the timeline tells.

@@ -34,6 +34,8 @@ goal:
     timeline:
       - { at: 0s, docker: "service create --name web --replicas 3 nginx" }
       - { at: 5s, script: "SEEN_BY_THE_BUYER=$(docker swarm join-token -q worker)" }
+  test:
+    - { at: 1s, fault: { restart: worker2 }, allow_no_effect: true }
   checks:
     - say: worker2 has left, and is not listed
       expect:
@@ -57,6 +59,7 @@ solution: |
   docker node rm worker2
   docker swarm join-token --rotate worker
 also_right:
+  - ssh worker2 docker swarm leave; ssh worker2 poweroff; sleep 20; docker node rm worker2; docker swarm join-token --rotate worker
   - |
     docker swarm join-token --rotate worker
     docker node update --availability drain worker2

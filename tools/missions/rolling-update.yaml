@@ -43,7 +43,7 @@ goal:
     - say: The update is complete within 25 seconds
       expect: [ { at: 11s, service: web, update: updating }, { by: 35s, service: web, update: completed } ]
     - say: At least nine tasks run at every moment
-      expect: [ { always: [ 10s, 35s ], service: web, running: { min: 9 } } ]
+      expect: [ { always: [ start, 35s ], service: web, running: { min: 9 } } ]
 hints:
   - "`docker service inspect --pretty web` shows its `UpdateConfig`."
   - How many slots may be replaced at the same time? And what happens between two groups?
@@ -52,6 +52,7 @@ solution: docker service update --update-parallelism 3 --update-delay 0s web
 also_right:
   - docker service update --update-order start-first --update-parallelism 6 --update-delay 1s web
 wrong:
+  - docker service rm web; docker service create --name web --replicas 12 --publish 8080:80 --update-parallelism 3 web:1
   - docker service rm web; docker service create --name web --replicas 12 --update-parallelism 3 web:1
   - docker service update --update-parallelism 0 web
   - docker service update --update-parallelism 3 web

@@ -110,6 +110,8 @@ level-field-stop = an order to stop a container
 level-field-log = shows values beside the call that has printed them
 
 level-passed = Passed all { $cases } cases.
+level-passed-log = In the case without faults, it logged:
+level-earlier-case = This is a case of level { $number }, whose rules still apply.
 level-failed = Failed.
 level-surplus = At { $now } s, your function ordered too many containers: that makes { $count }, and { $allowed } { $allowed ->
         [one] is
@@ -208,7 +210,9 @@ level-page-shrinking = Found a failure. Looking for a smaller one…
 level-page-hint = Show a hint
 level-page-solution = Show a solution
 level-page-reset = Start this level again
-level-page-reset-asks = Replace your code for this level with the code that it began with?
+level-page-bring-back = Bring back the replaced code
+level-page-from-solution = Start from the solution of level { $number }
+level-page-no-editor = The editor could not be loaded. Reload the page.
 level-page-download = Download the code
 level-page-share = Copy a link to this code
 level-page-copied = The link is copied.

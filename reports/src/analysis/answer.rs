@@ -19,6 +19,7 @@ use sim_core::metrics::obstacles::Recovery;
 use sim_core::model::command::{DockerCommand, StackCommand};
 use sim_core::model::{CommandId, Explanation, NodeId, NodeState, ServiceId, ServiceMode};
 
+pub use self::commands::only_reads;
 pub use self::claims::{Claim, ClaimSubject};
 pub(crate) use self::commands::CommandRun;
 pub(crate) use self::events::{EventKind, KeyEvent};

@@ -1,4 +1,5 @@
 //! Plays scripts on a cluster of its own, and turns what they did into a set-up.
+mod effects;
 mod oversight;
 
 use std::cell::RefCell;
@@ -12,20 +13,26 @@ use reports::locale::Locale;
 use sim_core::Simulation;
 use sim_core::kernel::{SimTime, SortIndirect};
 use sim_core::model::setup::{
-    Exchange, HostSetup, ScriptSource, ShellSession, Start, SwarmPart, TimelineEntry,
+    Exchange, HostSetup, Printed, ScriptSource, ShellSession, Start, SwarmPart, TimelineEntry,
 };
 use sim_core::model::{HostId, ObjectId, Setup, ZoneId};
 use sim_core::record::Keep;
 use stacks::{Client, FileError};
 
+pub use self::effects::PlayedScript;
 pub(crate) use self::oversight::AppliedAction;
+use self::effects::KeptState;
 use self::oversight::{ActionLog, Rules};
 use super::action::{Action, Performed, Workbench};
 use super::draft::Progress;
+use super::job::INTERRUPTED;
 use super::shell::{MissingHost, PLACEHOLDERS, Shell};
 use super::statements;
 use crate::resolve::{Script, selected};
 use crate::{Cluster, Scenario};
+
+/// The first line of a script that does not wait for the scripts before it, but interrupts them.
+const INTERRUPT: &str = "^C\n";
 
 /// A shell with its own cluster, and everything that it has done.
 #[derive(Clone)]
@@ -40,14 +47,18 @@ pub(crate) struct Player {
     pub(crate) places: Vec<(usize, usize)>,
     /// For each exchange, the indices of the entries that it has added to the timeline of the cluster.
     pub(crate) entries: Vec<Range<usize>>,
-}
+/// For each script, whether it has done more than to look.
+has_acted: Vec<bool>, }
 
 #[derive(Clone)]
 struct PlayerWorkbench {
     cluster: Cluster,
     wording: Wording,
     log: ActionLog,
-}
+/// When a later script interrupts the one that runs. No time passes beyond that.
+cutoff: Option<SimTime>,
+/// True if a statement has wanted to wait for longer.
+is_cut_off: bool, }
 
 /// What the answers of `why` depend on, beside the cluster.
 #[derive(Clone, Default)]
@@ -87,7 +98,7 @@ impl Player {
         source.seed = seed;
         let play = |base| {
             let mut player = Player::at_start(base, source.clone(), wording.clone());
-            player.start_again();
+            player.start_again(None);
             player
         };
         Some(crate::generated::with_scripts(&base, seed, play, Player::setup))
@@ -102,12 +113,11 @@ impl Player {
         Player {
             base,
             source,
-            bench: PlayerWorkbench { cluster, wording, log: ActionLog::default() },
+            bench: PlayerWorkbench { cluster, wording, log: ActionLog::default(), cutoff: None, is_cut_off: false },
             shell,
             exchanges: Vec::new(),
             places: Vec::new(),
-            entries: Vec::new(),
-        }
+            entries: Vec::new(), has_acted: Vec::new(), }
     }
 
     pub(crate) fn cluster(&self) -> &Cluster {
@@ -164,10 +174,11 @@ impl Player {
             contents
         };
         let client = Client { files: &files, ..client.clone() };
-        while let Err(missing) = self.try_to_play(self.source.scripts.len(), &script, &client, &mut report) {
-            self.add_host(missing);
-            self.start_again();
-        }
+        
+// The earlier scripts were played without knowing of this one.
+let interrupt = interrupt_of(&script);
+if interrupt.is_some_and(|time| time < self.cluster().now()) { self.start_again(interrupt); }
+while let Err(missing) = self.try_to_play(self.source.scripts.len(), &script, &client, &mut report) { self.add_host(missing); self.start_again(interrupt); }
         self.source.scripts.push(script);
         self.source.files.append(&mut read.borrow_mut());
     }
@@ -179,31 +190,36 @@ impl Player {
         client: &Client<'_>,
         on_progress: &mut dyn FnMut(Progress),
     ) -> Result<(), MissingHost> {
-        self.bench.advance_to(*at);
-        self.shell.begin_text();
+        let interrupting = text.strip_prefix(INTERRUPT);
+let (text, first_row) = (interrupting.unwrap_or(text), usize::from(interrupting.is_some()));
+if interrupting.is_some() { self.shell.ready = self.shell.ready.min(*at); }
+
+let (kept, entries_before) = (KeptState::of(&self.shell), self.timeline().len());
+self.bench.advance_to(*at); self.shell.begin_text();
         if let Some(host) = on.filter(|host| self.base.hosts.get(*host).is_some()) {
             self.shell.move_to(host);
         }
         for (number, statement) in statements::split(text).into_iter().enumerate() {
-            if self.bench.wording.rules.is_interrupted() {
-                break;
-            }
+            let is_too_late = self.bench.is_cut_off || self.bench.cutoff.is_some_and(|cutoff| self.shell.ready > cutoff);
+if is_too_late || self.bench.wording.rules.is_interrupted() { break; }
             if number > 0 {
-                on_progress(Progress { began: *at, next_row: statement.row, now: self.cluster().now() });
+                on_progress(Progress { began: *at, next_row: first_row + statement.row, now: self.cluster().now() });
             }
             let first_entry = self.timeline().len();
-            self.exchanges.push(self.shell.run(&statement, &mut self.bench, client)?);
+            let mut exchange = self.shell.run(&statement, &mut self.bench, client)?;
+if self.bench.is_cut_off { exchange.exit = INTERRUPTED; exchange.output.push(Printed::Note("shell-interrupted-by-later", Vec::new())); }
+self.exchanges.push(exchange);
             self.entries.push(first_entry..self.timeline().len());
-            self.places.push((index, statement.row));
-            if self.shell.has_ended {
-                break;
-            }
-        }
-        Ok(())
+            self.places.push((index, first_row + statement.row));
+            if self.shell.has_ended { break; } }
+
+self.has_acted.push(kept != KeptState::of(&self.shell) || self.has_changed_cluster(entries_before));
+Ok(())
     }
 
-    /// Plays all scripts so far from the start. Hosts cannot be added to a cluster that runs.
-    fn start_again(&mut self) {
+    /// Plays all scripts so far from the start, because hosts cannot be added to a cluster that runs, and time cannot be taken back.
+/// `next_interrupt` is that of a script which is about to follow them.
+fn start_again(&mut self, next_interrupt: Option<SimTime>) {
         let source = self.source.clone();
         let files = |path: &str| match source.files.get(path) {
             Some(bytes) => Ok(bytes.clone()),
@@ -212,13 +228,16 @@ impl Player {
         };
         let client =
             Client { folder: source.folder.clone(), variables: source.variables.clone(), files: &files };
-        loop {
-            *self = Player::at_start(self.base.clone(), source.clone(), self.bench.wording.clone());
-            let mut scripts = source.scripts.iter().enumerate();
-            match scripts
-                .try_for_each(|(index, script)| self.try_to_play(index, script, &client, &mut |_| ()))
-            {
-                Ok(()) => return,
+        let interrupts: Vec<(usize, SimTime)> = source.scripts.iter().enumerate().filter_map(|(index, script)| Some((index, interrupt_of(script)?))).collect();
+
+loop { *self = Player::at_start(self.base.clone(), source.clone(), self.bench.wording.clone());
+            let played = source.scripts.iter().enumerate().try_for_each(|(index, script)| {
+let cutoff = interrupts.get(interrupts.partition_point(|(later, _)| *later <= index));
+(self.bench.cutoff, self.bench.is_cut_off) = (cutoff.map(|(_, time)| *time).or(next_interrupt), false);
+self.try_to_play(index, script, &client, &mut |_| ()) });
+
+(self.bench.cutoff, self.bench.is_cut_off) = (None, false);
+match played { Ok(()) => return,
                 Err(missing) => self.add_host(missing),
             }
         }
@@ -267,6 +286,9 @@ impl Player {
     }
 }
 
+/// The time of a script, if it interrupts the earlier ones.
+fn interrupt_of((at, _, text): &Script) -> Option<SimTime> { text.starts_with(INTERRUPT).then_some(*at) }
+
 /// The name under which a replay remembers that a path exists, but has no contents that can be read.
 fn as_folder(path: &str) -> String {
     format!("{path}/.")
@@ -291,7 +313,9 @@ impl Workbench for PlayerWorkbench {
     }
 
     fn advance_to(&mut self, time: SimTime) {
-        self.wording.rules.advance(&mut self.cluster, time);
+        let end = self.cutoff.map_or(time, |cutoff| time.min(cutoff));
+self.is_cut_off |= end < time;
+self.wording.rules.advance(&mut self.cluster, end);
     }
 
     fn perform(&mut self, action: Action) -> Option<Performed> {

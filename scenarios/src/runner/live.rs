@@ -18,8 +18,9 @@ use stacks::Client;
 use super::progress::RunState;
 use super::{RunObserver, RunOptions, RunOutcome};
 use crate::cluster::Cluster;
+use crate::embedded_files::EmbeddedFiles;
 use crate::fault_plan::{FaultPlan, takes_scripts};
-use crate::lab::{AppliedAction, Player, Wording};
+use crate::lab::{AppliedAction, PlayedScript, Player, Wording};
 use crate::{Scenario, edit, known_images};
 
 /// A scenario with its clusters. `O` observes its run from the start.
@@ -35,8 +36,7 @@ pub struct LiveRun<O> {
     start: Option<Cluster>,
     actions: Vec<AppliedAction>,
     /// If the scenario has known images: the number of service specs to which they were fitted.
-    fitted_to: Option<usize>,
-}
+    fitted_to: Option<usize>, files: EmbeddedFiles, }
 
 impl<O: RunObserver + Clone + Default> LiveRun<O> {
     /// Plays the scripts of a scenario that was read from `text`. `why` answers in `locale`, or not at all if the past is
@@ -61,9 +61,7 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
             follower: None,
             series: None,
             start: None,
-            actions: Vec::new(),
-            fitted_to,
-        }
+            actions: Vec::new(), fitted_to, files: EmbeddedFiles::of_text(text), }
     }
 
     /// Plays one more script, and returns its lines. `None` if the scenario has to be read again with it, because it is
@@ -71,25 +69,25 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
     pub fn play(&mut self, at: SimTime, script: &str, client: &Client<'_>) -> Option<Vec<Exchange>> {
         let mut aimed = FaultPlan::of(&self.read.setup).into_iter().flat_map(|plan| &plan.of_leader);
         let may_move_a_target = aimed.any(|outage| outage.at >= at);
-        if !takes_scripts(&self.read.setup) || may_move_a_target || at < self.player.last_script().0 {
+        if !takes_scripts(&self.read.setup) || may_move_a_target || at < self.player.last_script() {
             return None;
         }
         let mut script = script.to_owned();
         for (name, value) in &self.read.parameters {
             script = script.replace(&format!("${{{name}}}"), value);
         }
-        client.with_file_budget(|client| self.player.play((at, None, script), client));
+        self.files.before(client, |client| client.with_file_budget(|client| self.player.play((at, None, script), client)));
         if self.fitted_to.is_some_and(|count| count != service_spec_count(&self.player)) {
             return None;
         }
-        let (_, scripts) = self.player.last_script();
-        let first = self.player.places.partition_point(|(index, _)| index + 1 < scripts);
-        let mut exchanges = self.player.exchanges[first..].to_vec();
-        self.player.withhold_hints(&mut exchanges);
-        Some(exchanges)
+        self.script_at(at).map(|script| script.exchanges)
     }
 
-    /// The scenario as it was read, without the scripts that were played since.
+    /// The last of the scripts that have this time.
+#[must_use]
+pub fn script_at(&self, time: SimTime) -> Option<PlayedScript> { self.player.script_at(time) }
+
+/// The scenario as it was read, without the scripts that were played since.
     #[must_use]
     pub fn as_read(&self) -> &Scenario {
         &self.read

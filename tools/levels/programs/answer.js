@@ -1,11 +1,36 @@
 // The rest connects your function with swarm-sim. It needs no change.
-function answerCall(line) {
+function answerCall(line, onLog = () => {}) {
   const { desired, observed, memory, now } = JSON.parse(line);
-  const log = [];
-  const show = (value) => (typeof value === 'object' ? JSON.stringify(value) : String(value));
-  for (const name of ['log', 'info', 'warn', 'error', 'debug']) {
-    console[name] = (...values) => void (log.length < 20 && log.push(values.map(show).join(' ').slice(0, 400)));
+
+  // A value as a console shows it. `outer` has the objects that contain it.
+  function show(value, outer = []) {
+    if (typeof value === 'string') return outer.length ? JSON.stringify(value) : value;
+    if (typeof value === 'function') return `[Function ${value.name}]`;
+    if (typeof value !== 'object' || value === null) return String(value);
+    if (outer.includes(value)) return '[Circular]';
+
+    const kind = Object.prototype.toString.call(value).slice(8, -1);
+    if (kind === 'Error' || kind === 'RegExp') return String(value);
+    if (kind === 'Date') return String(value.toJSON());
+    if (outer.length > 4) return `[${kind}]`;
+
+    const inner = (part) => show(part, [...outer, value]);
+    const list = (parts, each) => [...parts].slice(0, 50).map(each).join(', ');
+    if (kind === 'Array') return `[${list(value, inner)}]`;
+    if (kind === 'Set') return `Set {${list(value, inner)}}`;
+    if (kind === 'Map') return `Map {${list(value, ([key, part]) => `${inner(key)} => ${inner(part)}`)}}`;
+    return `{${list(Object.entries(value), ([key, part]) => `${key}: ${inner(part)}`)}}`;
   }
+
+  const log = [];
+  function write(...values) {
+    if (log.length >= 20) return;
+    log.push(values.map((value) => show(value)).join(' ').slice(0, 400));
+    onLog(log.at(-1));
+  }
+  for (const name of ['log', 'info', 'warn', 'error', 'debug']) console[name] = write;
+  for (const values of globalThis.loggedAtLoad?.splice(0) ?? []) write(...values);
+
   // Equal calls get equal random numbers, and the clock shows the simulated time.
   let state = [...line].reduce((hash, letter) => Math.imul(hash ^ letter.charCodeAt(0), 16777619), 1);
   Math.random = () => {
@@ -33,6 +58,6 @@ function answerCall(line) {
     return JSON.stringify({ orders, memory, log }, plain);
   } catch (error) {
     const place = /(?:^ +at |@).*:(\d+):\d+\)?$/m.exec(String(error?.stack).split('answerCall')[0]);
-    return JSON.stringify({ error: String(error), line: place && Number(place[1]), log });
+    return JSON.stringify({ error: show(error), line: place && Number(place[1]), log });
   }
 }

@@ -135,7 +135,7 @@ impl Call {
 }
 
 impl Answer {
-    /// Reads an object with `orders` and `memory`, or with `error` and `line`. Either may have `log`.
+    /// Reads an object with `orders` and `memory`, with `error` and `line`, or with `timeout`. Each may have `log`.
     #[must_use]
     pub fn read(answer: &Value) -> Self {
         let lines = answer["log"].as_array().into_iter().flatten().take(LOG_LINES_MAX);
@@ -144,7 +144,8 @@ impl Answer {
             Some(message) => {
                 Err(Mistake::Error { message: shortened(message), line: answer["line"].as_u64() })
             }
-            None => decision(answer),
+            None if answer["timeout"] == true => Err(Mistake::Timeout),
+None => decision(answer),
         };
         Answer { result, log }
     }

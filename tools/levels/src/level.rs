@@ -122,6 +122,11 @@ pub const STARTER: &str = include_str!("../programs/starter.js");
 /// The JavaScript function `answerCall`, which turns the line of a call into that of its answer, in Node.js and on the page.
 pub const ANSWER_CALL: &str = include_str!("../programs/answer.js");
 
+/// What stands before a function in a program for Node.js.
+pub const NODE_HEADER: &str = "console.log = console.info = console.debug = console.error; // Standard output is for answers.\n\n";
+/// What follows it.
+pub const NODE_FOOTER: &str = concat!("\n", include_str!("../programs/answer.js"), "\n", include_str!("../programs/node.js"));
+
 /// A language for which there is a starter file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Language {
@@ -141,9 +146,9 @@ impl Language {
         }
     }
 
-    /// A function in JavaScript, followed by what lets Node.js answer calls with it.
+    /// A function in JavaScript, with what lets Node.js answer calls with it.
     #[must_use]
     pub fn node_program(function: &str) -> String {
-        [function, ANSWER_CALL, include_str!("../programs/node.js")].join("\n")
+        [NODE_HEADER, function, NODE_FOOTER].concat()
     }
 }

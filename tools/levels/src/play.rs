@@ -16,6 +16,8 @@ use crate::score::{Sample, Tally};
 
 /// The calm seconds for which a case goes on after its last fault, so that a function with a timer shows what it does then.
 const AFTERMATH: u32 = 12;
+/// The most lines that are shown of the log of a case that has passed.
+const LOG_LINES_MAX: usize = 40;
 
 pub(crate) enum State {
     /// It needs the answer to this call.
@@ -26,8 +28,7 @@ pub(crate) enum State {
 
 pub(crate) struct Play {
     pub(crate) case: Case,
-    pub(crate) state: State,
-    level: &'static Level,
+    pub(crate) state: State, pub(crate) level: &'static Level,
     cluster: Cluster,
     mailbox: SharedMailbox,
     judge: Judge,
@@ -221,7 +222,14 @@ impl Play {
         Call { desired: self.desired, observed, memory: self.memory.clone(), now }
     }
 
-    /// The figures of a case that has passed, from its first fault on.
+    /// The first lines that the function has logged, each with its second.
+pub(crate) fn log(&self) -> Vec<(u32, String)> {
+let mut log = Vec::new();
+for exchange in self.steps.iter().filter_map(|step| step.exchange.as_ref()) { log.extend(exchange.log.iter().map(|line| (exchange.call.now, line.clone()))); }
+log.truncate(LOG_LINES_MAX);
+log }
+
+/// The figures of a case that has passed, from its first fault on.
     pub(crate) fn tally(&self) -> Tally {
         let first_fault = self.case.faults.first().map_or(0, |timed| timed.at);
         let mut tally = Tally::new(self.case.replicas);
@@ -243,7 +251,7 @@ impl Play {
     }
 
     /// The history of a case that has failed. If its last call has given orders, it has one more second, which shows their result.
-    pub(crate) fn into_failure(mut self, violation: Violation) -> Failure {
+    pub(crate) fn into_failure(mut self, violation: Violation, tested: &Level) -> Failure {
         let step = self.steps.len() - 1;
         if self.mailbox.lock().orders.last().is_some_and(|sent| sent.given_in == self.steps[step].now) {
             let after = self.run_to(self.steps[step].now + 1);
@@ -254,7 +262,7 @@ impl Play {
             let exchange = self.steps[(sent.given_in - first) as usize].exchange.as_mut();
             exchange.expect("an order has its call").orders.push(sent.clone());
         }
-        Failure { violation, steps: self.steps, step, is_impure: false }
+        Failure { violation, steps: self.steps, step, is_impure: false, earlier_level: (self.level != tested).then_some(self.level.number) }
     }
 }
 

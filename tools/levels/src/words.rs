@@ -111,7 +111,9 @@ impl Failure {
     /// The advice for a function that does not repeat itself, if this is one.
     #[must_use]
     pub fn remark(&self, locale: Locale) -> Option<String> {
-        self.is_impure.then(|| say!(locale, "level-impure"))
+        let earlier = self.earlier_level.map(|number| say!(locale, "level-earlier-case", number));
+let remarks: Vec<String> = earlier.into_iter().chain(self.is_impure.then(|| say!(locale, "level-impure"))).collect();
+(!remarks.is_empty()).then(|| remarks.join(" "))
     }
 
     /// The line of the program that has raised an error.

@@ -21,7 +21,7 @@ use super::health_checks::service_with_unknown_check;
 use super::ids::Solution;
 use super::resilience::Settled;
 use super::stage::{Lines, Stage, node};
-use super::{Claim, Mission, Probe, RUNS, seen, services};
+use super::{Claim, Mission, Probe, RUNS, Session, seen, services};
 
 /// What became of a solution.
 #[derive(Clone, Debug)]
@@ -181,47 +181,19 @@ fn docker_error(exchange: &Exchange) -> Option<(String, String)> {
 }
 
 impl Mission {
-    /// Tries a solution. It fails if one check fails in one run.
+    /// Tries a solution: lines of the shell, or a scenario that the web UI has saved. It fails if one check fails in one run.
     #[must_use]
     pub fn check(&self, solution: &str, locale: Locale) -> Report {
-        self.check_runs(solution, locale, false)
+        self.check_session(&self.session_in(solution), locale)
     }
 
-    /// The solution of a learner who entered lines at these times, in order. Their pauses become `sleep`.
-    ///
-    /// # Errors
-    /// If the lines exceed a limit of scenarios.
-    pub fn solution_of(&self, entered: &[(SimTime, &str)]) -> Result<String, ScenarioErrors> {
-        let mut stage = Stage::new(self, &self.goal.start);
-        let mut idle_since = self.goal.start.begins;
-        entered
-            .iter()
-            .for_each(|(at, lines)| stage.script(idle_since.max(*at), Lines::of_learner(lines), None));
-        let played = stage.parse(None)?;
-        let mut exchanges = lab::transcript(&played).iter().peekable();
-        let mut solution = String::new();
-        for (at, lines) in entered {
-            while let Some(earlier) = exchanges.next_if(|exchange| exchange.at < *at) {
-                idle_since = idle_since.max(earlier.ended);
-            }
-            let tenths = at.since(idle_since.min(*at)).as_millis() / 100;
-            if tenths > 0 {
-                solution += &format!("sleep {}.{}\n", tenths / 10, tenths % 10);
-            }
-            // An `exit` that leads to no other host would end the solution.
-            let mut following = exchanges.clone();
-            let stays = following.next().map(|exit| exit.host) == following.next().map(|next| next.host);
-            if !(stays && matches!(lines.trim(), "exit" | "logout")) {
-                solution += &format!("{}\n", lines.trim_end());
-            }
-            idle_since = idle_since.max(*at);
-        }
-        Ok(solution)
-    }
+    /// Like [`Mission::check`], for scripts with their times.
+    #[must_use]
+    pub fn check_session(&self, session: &Session, locale: Locale) -> Report { self.check_runs(session, locale, false) }
 
     /// Like [`Mission::check`]. With `stops_at_failure`, the first run with a failure is the last.
-    pub(super) fn check_runs(&self, solution: &str, locale: Locale, stops_at_failure: bool) -> Report {
-        let mut lab = match self.lab_of_goal() {
+    pub(super) fn check_runs(&self, solution: &Session, locale: Locale, stops_at_failure: bool) -> Report {
+        let mut lab = match self.lab_of_goal(solution.seed) {
             Ok(lab) => lab,
             Err(errors) => return Report::untestable(&errors, locale),
         };
@@ -229,7 +201,7 @@ impl Mission {
         let start = lab.clone();
         let mut reference = lab.clone();
         reference.enter(&self.solution.value, &Client::without_files());
-        let Some(exchanges) = lab.try_enter(limits::SOLUTION_TASKS.max, solution) else {
+        let Some(exchanges) = lab.try_play(limits::SOLUTION_TASKS.max, &solution.scripts) else {
             return Report::refused(say!(locale, "mission-too-many-tasks", max = limits::SOLUTION_TASKS.max));
         };
         // If the mission's own solution leaves a health check that cannot be evaluated, those of learners may, too.
@@ -270,15 +242,20 @@ impl Mission {
     }
 
     /// Tests a solution with each seed. The goal has so many `hosts`.
-    fn try_seeds(&self, solution: &str, hosts: usize, locale: Locale, stops_at_failure: bool) -> Report {
-        let solution = Solution::read(solution, self.goal.start.seed);
+    fn try_seeds(&self, session: &Session, hosts: usize, locale: Locale, stops_at_failure: bool) -> Report {
+        let seen_seed = session.seed.unwrap_or(self.goal.start.seed);
+let solution = Solution::read(session.scripts.iter().map(|(_, text)| text.as_str()), seen_seed);
         let mut checks = vec![CheckResult::default(); self.goal.checks.len()];
         let mut first_exchanges = None;
         for run in 0..RUNS {
             progress::report(Unit::Steps, || (run, RUNS));
-            let lines = solution.with_seed(self.goal.start.seed.wrapping_add(run));
+            
+// The first run is the one that the learner has seen.
+let seed = if run == 0 { seen_seed } else { self.goal.start.seed.wrapping_add(run) };
+let texts = solution.with_seed(seed);
+let scripts: Vec<_> = session.scripts.iter().zip(&texts).map(|((at, _), text)| (*at, Lines::of_learner(text))).collect();
             let parsed = self
-                .trial(Lines::of_learner(&lines), run)
+                .trial_of_scripts(&scripts, seed, run)
                 .and_then(|trial| Ok((trial.stage.parse(None)?, trial)));
             let (scenario, trial) = match parsed {
                 Ok(parsed) => parsed,
@@ -310,9 +287,9 @@ impl Mission {
     }
 
     /// The lab at the time when the learner begins with the goal.
-    fn lab_of_goal(&self) -> Result<Lab, ScenarioErrors> {
+    fn lab_of_goal(&self, seed: Option<u64>) -> Result<Lab, ScenarioErrors> {
         let opening = self.goal_opening();
-        let options = ScenarioOptions::default();
+        let options = ScenarioOptions { seed, ..ScenarioOptions::default() };
         let mut lab = Lab::new(&opening.scenario, &self.file.0, &options, &Client::without_files())?;
         lab.advance_to(opening.begins);
         Ok(lab)
@@ -332,14 +309,14 @@ impl Mission {
 
     /// Plays a solution, and adds the test behind it.
     pub(super) fn trial(&self, solution: Lines<'_>, run: u64) -> Result<Trial<'_>, ScenarioErrors> {
-        let start = &self.goal.start;
-        let place = solution.place.unwrap_or_default();
+let start = &self.goal.start;
+self.trial_of_scripts(&[(start.begins, solution)], start.seed.wrapping_add(run), run) }
+
+fn trial_of_scripts(&self, scripts: &[(SimTime, Lines<'_>)], seed: u64, run: u64) -> Result<Trial<'_>, ScenarioErrors> { let start = &self.goal.start; let place = scripts.first().and_then(|(_, lines)| lines.place).unwrap_or_default();
         let mut stage = Stage::new(self, start);
-        stage.seed = start.seed.wrapping_add(run);
+        stage.seed = seed;
         stage.values = self.values(run);
-        if !solution.text.trim().is_empty() {
-            stage.script(start.begins, solution, None);
-        }
+        for (at, lines) in scripts.iter().filter(|(_, lines)| !lines.text.trim().is_empty()) { stage.script(start.begins.max(*at), *lines, None); }
         let played = stage.parse(None)?;
         let ended = end_of_lines(&played, start.begins);
         if let Err(exceeded) = limits::SOLUTION_SECONDS.check(ended.since(start.begins).as_secs()) {
@@ -440,7 +417,8 @@ impl Trial<'_> {
             };
             let output = printed(exchange);
             if exchange.exit != 0 || !probe.output.matches(&output) {
-                let key = if output.is_empty() { "mission-seen-silence" } else { "mission-seen-output" };
+                // A negated line looks for what must not be there, and what it has found says more than the line.
+let key = match (output.is_empty(), line.starts_with('!')) { (true, _) => "mission-seen-silence", (false, true) => "mission-seen-unwanted", (false, false) => "mission-seen-output", };
                 fail(*check, exchange.ended, say!(locale, key, line, host), &output);
             }
         }

@@ -19,13 +19,15 @@ const KINDS: [IdOf; 6] = [
     |number, seed| FileId(number).text(seed),
 ];
 
-/// A solution, split into words and the text between them. A word that is an ID or its prefix comes with the kind and
-/// number of its object.
-pub(super) struct Solution<'a>(Vec<(&'a str, Option<(IdOf, u32)>)>);
+/// A word, or the text between two. A word that is an ID or its prefix comes with the kind and number of its object.
+type Piece<'a> = (&'a str, Option<(IdOf, u32)>);
+
+/// The scripts of a solution, split into pieces.
+pub(super) struct Solution<'a>(Vec<Vec<Piece<'a>>>);
 
 impl<'a> Solution<'a> {
-    /// Finds the IDs of a seed in a text.
-    pub(super) fn read(text: &'a str, seed: u64) -> Self {
+    /// Finds the IDs of a seed in some scripts.
+    pub(super) fn read(scripts: impl Iterator<Item = &'a str>, seed: u64) -> Self {
         let objects = KINDS.into_iter().flat_map(|kind| (0..OBJECTS_MAX).map(move |number| (kind, number)));
         let mut ids: Vec<_> = objects.map(|(kind, number)| (kind(number, seed), (kind, number))).collect();
         ids.sort_indirect_by(|(left, _), (right, _)| left.cmp(right));
@@ -33,26 +35,22 @@ impl<'a> Solution<'a> {
             let (id, object) = ids.get(ids.partition_point(|(id, _)| id.as_str() < word))?;
             (word.len() >= LENGTH_MIN && id.starts_with(word)).then_some(*object)
         };
-        let mut pieces = Vec::new();
-        let mut rest = text;
+        
+let split = |mut rest: &'a str| { let mut pieces = Vec::new();
         while let Some(first) = rest.chars().next() {
             let length = rest.find(|c: char| c.is_alphanumeric() != first.is_alphanumeric());
             let (piece, after) = rest.split_at(length.unwrap_or(rest.len()));
             pieces.push((piece, object(piece)));
             rest = after;
         }
-        Solution(pieces)
+        pieces };
+Solution(scripts.map(split).collect())
     }
 
-    /// The text with the IDs that the same objects have with a seed.
-    pub(super) fn with_seed(&self, seed: u64) -> String {
-        let mut text = String::new();
-        for (piece, object) in &self.0 {
+    /// The scripts with the IDs that the same objects have with a seed.
+    pub(super) fn with_seed(&self, seed: u64) -> Vec<String> { let mut scripts = vec![String::new(); self.0.len()]; for (text, pieces) in scripts.iter_mut().zip(&self.0) { for (piece, object) in pieces {
             match object {
-                Some((kind, number)) => text += &kind(*number, seed)[..piece.len()],
-                None => text += piece,
-            }
-        }
-        text
+                Some((kind, number)) => *text += &kind(*number, seed)[..piece.len()],
+                None => *text += piece, } } } scripts
     }
 }

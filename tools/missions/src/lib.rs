@@ -24,6 +24,7 @@ mod read;
 mod resilience;
 mod seen;
 mod services;
+mod session;
 mod stage;
 mod ties;
 mod verify;
@@ -32,6 +33,7 @@ use scenarios::ScenarioErrors;
 use scenarios::yaml::{Spanned, YamlNode, YamlPosition};
 use sim_core::kernel::{SimDuration, SimTime};
 
+pub use self::session::Session;
 pub use self::check::{CheckResult, Failure, Report};
 use self::claims::Claim;
 use self::services::Aspect;

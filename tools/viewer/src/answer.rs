@@ -8,13 +8,14 @@
 //! | `{"ask": "without", "text", "label", "seed", "entries"}` | `{"run"}` without the entries of the timeline that have these indices |
 //! | `{"ask": "figure", "text"}` | `{"run"}` for a figure of the essay, which also has `messages` |
 //! | `{"ask": "extract", "text", "label", "seed", "at", "pasted"}` | `{"commands": [{"host", "text", "is_skipped", "remarks"}]}` of a tutorial that is pasted at that time; `null` for plain commands |
+//! | `{"ask": "embed", "text", "label"}` | `{"text"}` with the files that its commands read, or `null` if they read none |
 //! | `{"ask": "secrets", "texts"}` | `{"secrets"}`: for each script or scenario, whether it may contain a secret |
 //!
 //! `live.rs`, `missions.rs` and `levels.rs` have further questions. `add` is a list of entries for the timeline, and `lang` the language of the run's sentences. If something is wrong, the answer is `{"problem"}`.
 use reports::locale::Locale;
 use scenarios::lessons::{Language, Lesson, all};
 use scenarios::load::parse_without;
-use scenarios::{ScenarioErrors, ScenarioOptions, lab, library};
+use scenarios::{ScenarioErrors, ScenarioOptions, lab, library, with_embedded_files};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use stacks::Client;
@@ -63,7 +64,7 @@ enum Question {
         text: String,
         lang: Option<String>,
     },
-    Extract(Pasted),
+    Extract(Pasted), Embed { text: String, label: String, },
     Secrets {
         texts: Vec<String>,
     },
@@ -108,7 +109,8 @@ impl Sessions {
             }
             Ok(Question::Figure { text, lang }) => figure(&text, lang.as_deref(), client),
             Ok(Question::Extract(pasted)) => pasted.commands(client),
-            Ok(Question::Secrets { texts }) => {
+            Ok(Question::Embed { text, label }) => match with_embedded_files(&text, &label, client) { Ok(text) => Ok(json!({ "text": text }).to_string()), Err(errors) => Err(errors.to_string()), },
+Ok(Question::Secrets { texts }) => {
                 let secrets: Vec<bool> = texts.iter().map(|text| masking::may_contain_secret(text)).collect();
                 Ok(json!({ "secrets": secrets }).to_string())
             }

@@ -2,15 +2,15 @@
 //!
 //! | question | answer |
 //! |---|---|
-//! | `{"ask": "levels", "lang"}` | `{"starter", "answer_call", "footer", "silence", "levels": [{"name", "texts", "solution"}]}` |
+//! | `{"ask": "levels", "lang"}` | `{"starter", "answer_call", "header", "footer", "silence", "levels": [{"name", "texts", "solution"}]}` |
 //! | `{"ask": "test", "id", "level", "cases", "lang"}` | begins a test: `{"calls", "passed", "cases"}`, where `passed` is null while it shrinks |
 //! | `{"ask": "test", "id", "answers", "lang"}` | its next calls, or `{"verdict"}` |
 //!
-//! Calls and answers are the lines of JSON that a program in a terminal reads and writes. An answer of null is a timeout.
+//! Calls and answers are the lines of JSON that a program in a terminal reads and writes. `{"timeout": true}` stands for a call that has not returned.
 use std::sync::{Mutex, PoisonError};
 
 use levels::{
-    ANSWER_CALL, Answer, CASES, LEVELS, Language, Level, Progress, SILENCE, STARTER, Step, Test, Verdict,
+    ANSWER_CALL, Answer, CASES, LEVELS, Level, NODE_FOOTER, NODE_HEADER, Progress, SILENCE, STARTER, Step, Test, Verdict,
 };
 use reports::locale::Locale;
 use reports::say;
@@ -26,9 +26,9 @@ pub const SANDBOX: &str = include_str!("../assets/sandbox.html");
 const KEPT_MAX: usize = 4;
 const CASES_MAX: u64 = 1_000;
 
-/// The unfinished tests of the pages that ask one engine, with their ids and their numbers of cases.
+/// The unfinished tests of the pages that ask one engine, with their ids .
 #[derive(Default)]
-pub(crate) struct Tests(Mutex<Vec<(String, u64, Test)>>);
+pub(crate) struct Tests(Mutex<Vec<(String, Test)>>);
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -36,8 +36,7 @@ pub(crate) struct TestQuestion {
     id: String,
     level: Option<String>,
     cases: Option<u64>,
-    #[serde(default)]
-    answers: Vec<Option<String>>,
+    #[serde(default)] answers: Vec<String>,
     lang: Option<String>,
 }
 
@@ -45,45 +44,42 @@ pub(crate) fn list(lang: Option<&str>) -> Result<String, String> {
     let locale = locale(lang)?;
     let level = |level: &Level| json!({ "name": level.name, "texts": level.texts(locale), "solution": level.solution });
     let levels: Vec<Value> = LEVELS.iter().map(level).collect();
-    Ok(json!({ "starter": STARTER, "answer_call": ANSWER_CALL, "footer": Language::node_program(""), "silence": SILENCE, "levels": levels }).to_string())
+    Ok(json!({ "starter": STARTER, "answer_call": ANSWER_CALL, "header": NODE_HEADER, "footer": NODE_FOOTER, "silence": SILENCE, "levels": levels }).to_string())
 }
 
 impl Tests {
     pub(crate) fn answer(&self, question: TestQuestion) -> Result<String, String> {
         let TestQuestion { id, level, cases, answers, lang } = question;
         let locale = locale(lang.as_deref())?;
-        let (cases, test) = match level {
+        let test = match level {
             Some(name) => {
                 let level = Level::find(&name).ok_or_else(|| format!("unknown level `{name}`"))?;
                 let cases = cases.unwrap_or(CASES).clamp(1, CASES_MAX);
-                (cases, Test::new(level, cases))
+                Test::new(level, cases)
             }
             None => {
-                let (_, cases, mut test) = self.take(&id).ok_or("this test has ended; start another one")?;
-                test.answer(answers.iter().map(|line| read(line.as_deref())).collect::<Result<_, _>>()?);
-                (cases, test)
-            }
-        };
+                let (_, mut test) = self.take(&id).ok_or("this test has ended; start another one")?;
+                test.answer(answers.iter().map(|line| read(line)).collect::<Result<_, _>>()?);
+                test } };
         if let Some(verdict) = test.verdict() {
             return Ok(json!({ "verdict": verdict_json(verdict, locale) }).to_string());
         }
         let passed = if let Progress::Searching(passed) = test.progress() { Some(passed) } else { None };
-        let answer = json!({ "calls": test.calls(), "passed": passed, "cases": cases }).to_string();
+        let answer = json!({ "calls": test.calls(), "passed": passed, "cases": test.cases() }).to_string();
         let mut kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        kept.insert(0, (id, cases, test));
+        kept.insert(0, (id, test));
         kept.truncate(KEPT_MAX);
         Ok(answer)
     }
 
-    fn take(&self, id: &str) -> Option<(String, u64, Test)> {
+    fn take(&self, id: &str) -> Option<(String, Test)> {
         let mut kept = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let index = kept.iter().position(|(known, ..)| known == id)?;
         Some(kept.remove(index))
     }
 }
 
-fn read(line: Option<&str>) -> Result<Answer, String> {
-    let Some(line) = line else { return Ok(Answer::timeout()) };
+fn read(line: &str) -> Result<Answer, String> {
     let answer = serde_json::from_str(line)
         .map_err(|error| format!("the answer of the function is not JSON: {error}"))?;
     Ok(Answer::read(&answer))
@@ -91,7 +87,8 @@ fn read(line: Option<&str>) -> Result<Answer, String> {
 
 fn verdict_json(verdict: &Verdict, locale: Locale) -> Value {
     match verdict {
-        Verdict::Passed { cases, comparison } => json!({
+        Verdict::Passed { cases, comparison, log } => json!({
+            "log": log,
             "passed": true,
             "summary": say!(locale, "level-passed", cases = *cases),
             "comparison": comparison.map(|figures| json!({ "table": figures.table(locale), "method": figures.method(locale) })),

@@ -2,7 +2,7 @@
 //!
 //! | question | answer |
 //! |---|---|
-//! | `{"ask": "enter", ...}` | `{"lines": [{"at", "ended", "host", "line", "out", "exit"}]}`: what the new lines print |
+//! | `{"ask": "enter", ...}` | `{"lines": [{"at", "ended", "host", "line", "out", "exit"}], "at", "acts", "prompt"}`: what the last script prints, when it has begun, whether it does more than to look, and the `host` and `container` after it |
 //! | `{"ask": "live", ...}` | that of `run`, or `{"changes"}` to the answer that the page `has` |
 //!
 //! Both name the whole session, as `run` does. What is kept only saves work: a session that does not continue the kept
@@ -12,7 +12,8 @@ use std::sync::{Mutex, PoisonError};
 use reports::formats::page::Json;
 use reports::locale::Locale;
 use scenarios::entries::WrittenEntry;
-use scenarios::lab::Exchange;
+use scenarios::lab::{Exchange, PlayedScript, Printed};
+use sim_core::kernel::decimal::decimal;
 use scenarios::runner::live::LiveRun;
 use scenarios::{ScenarioErrors, edit, reporting};
 use serde::Deserialize;
@@ -85,7 +86,15 @@ struct Session {
 
 impl Sessions {
     pub(crate) fn enter(&self, asked: &Asked, client: &Client<'_>) -> Result<String, String> {
-        let (mut session, exchanges) = self.bring_up_to_date(asked, client)?;
+        let mut session = self.bring_up_to_date(asked, client)?;
+let entered = asked.add.last().and_then(|typed| runs::time(&typed.at));
+let PlayedScript { exchanges, has_acted, is_last } = entered.and_then(|at| session.run.script_at(at)).ok_or("no script was entered")?;
+
+// A script that has waited for the prompt counts as entered when it began. Behind it, nothing may have been due meanwhile.
+if let (Some(typed), Some(first)) = (session.typed.last_mut(), exchanges.first()) && is_last && Some(first.at) > entered {
+typed.at = format!("{}s", decimal(micros(first.at), 6)); }
+
+
         let line = |exchange: &Exchange| {
             json!({
                 "at": micros(exchange.at), "ended": micros(exchange.ended), "host": session.run.name_of(exchange.host),
@@ -93,14 +102,21 @@ impl Sessions {
                 "out": reports::shell::output(exchange, session.base.locale).to_string(),
             })
         };
-        let answer = json!({ "lines": exchanges.iter().map(line).collect::<Vec<_>>() });
+        let shell = session.run.session();
+let host = shell.host.filter(|_| is_last).or(exchanges.last().map(|last| last.host));
+let answer = json!({
+            "lines": exchanges.iter().map(line).collect::<Vec<_>>(),
+            "at": session.typed.last().map(|typed| &typed.at),
+            "acts": has_acted || exchanges.iter().any(opens_editor) || runs::comparing_line(&exchanges).is_some(),
+            "prompt": { "host": host.map(|host| session.run.name_of(host)), "container": shell.container.as_ref().filter(|_| is_last) },
+        });
         session.entered = Some(asked.number);
         self.keep(session);
         Ok(answer.to_string())
     }
 
     pub(crate) fn show(&self, asked: &Asked, client: &Client<'_>) -> Result<String, String> {
-        let (mut session, _) = self.bring_up_to_date(asked, client)?;
+        let mut session = self.bring_up_to_date(asked, client)?;
         let whole = session.whole_answer().map_err(|errors| errors.to_string())?;
         let answer = match session.shown.take().filter(|(number, _)| asked.has == Some(*number)) {
             Some((_, shown)) => format!("{{\"changes\":{}}}", changes(&shown, &whole)),
@@ -111,18 +127,17 @@ impl Sessions {
         Ok(answer)
     }
 
-    /// Takes the session of a page, with all lines of the question played. Also returns those that it has added to a
-    /// kept session. One in which the engine panics is thus forgotten.
+    /// Takes the session of a page, with all lines of the question played. One in which the engine panics is thus forgotten.
     fn bring_up_to_date(
         &self,
         asked: &Asked,
         client: &Client<'_>,
-    ) -> Result<(Session, Vec<Exchange>), String> {
+    ) -> Result<Session, String> {
         let (text, label) = runs::text_and_label(
             (asked.name.as_deref(), asked.text.as_deref(), asked.label.as_deref()),
             asked.earlier,
         )?;
-        let text = &*text;
+        let text = &RunSource { text: &text, label: &label, seed: asked.seed }.seeded().map_err(|errors| errors.to_string())?;
         let (seed, locale, hides_past) = (asked.seed, runs::locale(asked.lang.as_deref())?, asked.hides_past);
         let base = Base { text: text.to_owned(), label, seed, locale, hides_past };
         let mut shown = None;
@@ -131,10 +146,7 @@ impl Sessions {
             let is_wanted = asked.has.is_some() || kept.entered == Some(asked.number);
             if is_wanted
                 && kept.base == base
-                && let Some(exchanges) = kept.continue_with(&asked.add, client)
-            {
-                return Ok((kept, exchanges));
-            }
+                && kept.continue_with(&asked.add, client).is_some() { return Ok(kept); }
             shown = kept.shown;
         }
         let source = RunSource { text, label: &base.label, seed };
@@ -145,10 +157,7 @@ impl Sessions {
         let (ends, (scenario, text)) = read().map_err(|errors| errors.to_string())?;
         let run = LiveRun::new(scenario, &text, locale, hides_past, client);
         let (page, typed) = (asked.page.clone(), asked.add.clone());
-        Ok((
-            Session { page, base, ends, typed, run, settled_entries: None, shown, entered: None },
-            Vec::new(),
-        ))
+        Ok(Session { page, base, ends, typed, run, settled_entries: None, shown, entered: None })
     }
 
     fn take(&self, page: &str) -> Option<Session> {
@@ -166,14 +175,12 @@ impl Sessions {
 
 impl Session {
     /// Plays those of the lines that are new. `None` if they do not continue this session, which is then of no use.
-    fn continue_with(&mut self, all: &[Typed], client: &Client<'_>) -> Option<Vec<Exchange>> {
-        let mut exchanges = Vec::new();
+    fn continue_with(&mut self, all: &[Typed], client: &Client<'_>) -> Option<()> {
         for typed in all.strip_prefix(&self.typed[..])? {
-            exchanges.extend(self.run.play(runs::time(&typed.at)?, &typed.script, client)?);
+            self.run.play(runs::time(&typed.at)?, &typed.script, client)?;
             self.typed.push(typed.clone());
         }
-        Some(exchanges)
-    }
+        Some(()) }
 
     /// What `run` answers for the text in this answer.
     fn whole_answer(&mut self) -> Result<Json, ScenarioErrors> {
@@ -215,6 +222,8 @@ impl Session {
         ]))
     }
 }
+
+fn opens_editor(exchange: &Exchange) -> bool { exchange.output.iter().any(|piece| matches!(piece, Printed::Note("shell-editor", _))) }
 
 /// Lines as entries of a timeline.
 fn entries(typed: &[Typed]) -> Vec<Value> {

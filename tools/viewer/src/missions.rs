@@ -4,9 +4,9 @@
 //! |---|---|
 //! | `{"ask": "missions", "lang"}` | `{"chapters": [{"title", "missions": [{"number", "position", "name", "title"}]}]}` |
 //! | `{"ask": "mission", "name" or "text", "lang"}` | its texts and its two scenarios, without its solution |
-//! | `{"ask": "check", "name" or "text", "add", "lang"}` | whether the lines in `add` reach its goal, and what failed |
+//! | `{"ask": "check", "name" or "text", "add", "seed", "lang"}` | whether the lines in `add` reach its goal, and what failed |
 use missions::course::{self, CHAPTERS, Entry};
-use missions::{CheckResult, Mission, Opening, RUNS, Step};
+use missions::{CheckResult, Mission, Opening, RUNS, Session, Step};
 use reports::locale::Locale;
 use scenarios::{limits, units};
 use serde::Deserialize;
@@ -20,7 +20,9 @@ pub(crate) struct Which {
     name: Option<String>,
     text: Option<String>,
     lang: Option<String>,
-    /// What the learner has entered.
+    /// The seed with which the learner has seen the cluster.
+seed: Option<u64>,
+/// What the learner has entered.
     #[serde(default)]
     add: Vec<Typed>,
 }
@@ -110,11 +112,10 @@ pub(crate) fn check(which: &Which) -> Result<String, String> {
     let size = which.add.iter().map(|typed| typed.script.len() as u64).sum();
     limits::SOLUTION_FILE.check(size).map_err(|exceeded| exceeded.to_string())?;
     let entered = which.add.iter().map(|Typed { at, script }| {
-        Ok((SimTime::ZERO + units::duration(at).map_err(|error| error.to_string())?, script.as_str()))
+        Ok((SimTime::ZERO + units::duration(at).map_err(|error| error.to_string())?, script.clone()))
     });
-    let entered = entered.collect::<Result<Vec<_>, String>>()?;
-    let solution = mission.solution_of(&entered).map_err(|errors| errors.to_string())?;
-    let report = mission.check(&solution, locale);
+    let scripts = entered.collect::<Result<Vec<_>, String>>()?;
+    let report = mission.check_session(&Session { seed: which.seed, scripts }, locale);
     let failure = |result: &CheckResult| {
         let failure = result.failure.as_ref()?;
         Some(json!({
@@ -133,7 +134,7 @@ pub(crate) fn check(which: &Which) -> Result<String, String> {
         "doubt": report.doubt(locale),
         "failures": report.checks.iter().map(failure).collect::<Vec<_>>(),
         "done": mission.goal.done.as_ref().filter(|_| report.passed()),
-        "solution": solution,
+        "failed_command": report.failed_command(locale),
     });
     Ok(answer.to_string())
 }

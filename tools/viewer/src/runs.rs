@@ -77,6 +77,10 @@ impl RunObserver for PageObserver {
 }
 
 impl RunSource<'_> {
+/// The text with the seed, so that it gives this run wherever it is saved.
+pub(crate) fn seeded(self) -> Result<String, ScenarioErrors> { self.seed.map_or_else(|| Ok(self.text.to_owned()), |seed| edit::with_seed(self.text, self.label, seed)) }
+
+
     pub(crate) fn parse(self, client: &Client<'_>) -> Result<Scenario, ScenarioErrors> {
         let options = ScenarioOptions { seed: self.seed, ..ScenarioOptions::default() };
         Scenario::parse_beside(self.text, self.label, &options, client)
@@ -136,7 +140,7 @@ pub(crate) fn edited(
     until: Option<&str>,
     client: &Client<'_>,
 ) -> Result<(Scenario, String), ScenarioErrors> {
-    let (mut text, label) = (source.text.to_owned(), source.label);
+    let (mut text, label) = (source.seeded()?, source.label);
     if until.is_some() || !add.is_empty() {
         let ends = RunSource { seed: None, ..source }.parse(client)?.setup.until;
         let times = add.iter().filter_map(|entry| time(entry["at"].as_str()?));

@@ -2,6 +2,8 @@
 
 const TERMINAL_SCRIPT = /<script id="terminal">(.*?)<\/script>/s;
 const TERMINAL_FILE = 'terminal.js';
+const EDITOR_SCRIPT = /<script type="application\/json" id="editor">(.*?)<\/script>/s;
+const EDITOR_FILE = 'editor.js';
 
 function part(page: string, pattern: RegExp): string {
   const found = pattern.exec(page)?.[1];
@@ -9,12 +11,13 @@ function part(page: string, pattern: RegExp): string {
   return found;
 }
 
-/** The texts of the files, by name. The essay needs no terminal, so xterm.js is a file of its own, which `loadEmulator` loads. */
-export function siteFiles(page: string): Record<'index.html' | typeof TERMINAL_FILE, string> {
+/** The texts of the files, by name. The essay needs neither xterm.js nor CodeMirror, so they are files that the page loads on demand. */
+export function siteFiles(page: string): Record<'index.html' | typeof TERMINAL_FILE | typeof EDITOR_FILE, string> {
   const title = part(page, /<meta property="og:title" content="(.*?)">/);
   const index = page
     .replace('"data of the page"', '{"engine":"wasm"}')
     .replace('<title>swarm-sim</title>', () => `<title>${title} · swarm-sim</title>`)
-    .replace(TERMINAL_SCRIPT, `<script id="terminal" data-file="${TERMINAL_FILE}"></script>`);
-  return { 'index.html': index, [TERMINAL_FILE]: part(page, TERMINAL_SCRIPT) };
+    .replace(TERMINAL_SCRIPT, `<script id="terminal" data-file="${TERMINAL_FILE}"></script>`)
+    .replace(EDITOR_SCRIPT, `<script id="editor" data-file="${EDITOR_FILE}"></script>`);
+  return { 'index.html': index, [TERMINAL_FILE]: part(page, TERMINAL_SCRIPT), [EDITOR_FILE]: JSON.parse(part(page, EDITOR_SCRIPT)) as string };
 }

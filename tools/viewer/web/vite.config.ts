@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import type { Plugin } from 'vite';
+import { build, type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { viteSingleFile } from 'vite-plugin-singlefile';
 import { sources } from './sources.ts';
@@ -14,6 +14,21 @@ const terminal: Plugin = {
     handler() {
       const code = readFileSync(new URL(import.meta.resolve('@xterm/xterm/lib/xterm.js')), 'utf8').replace(/\/\/# sourceMappingURL.*/, '');
       return [{ tag: 'script', attrs: { id: 'terminal' }, children: code, injectTo: 'body' }];
+    },
+  },
+};
+
+/** Puts CodeMirror into the page as text, which a level runs when it opens. Reports leave it out with the essay. */
+const editor: Plugin = {
+  name: 'editor',
+  transformIndexHtml: {
+    order: 'post',
+    async handler(html) {
+      const lib = { entry: join(import.meta.dirname, 'src/levels/codemirror.ts'), formats: ['iife' as const], name: 'codeMirror' };
+      const [built] = [await build({ configFile: false, logLevel: 'warn', build: { lib, write: false, target: 'es2023' } })].flat();
+      if (!built || !('output' in built)) throw new Error('the editor was not bundled');
+      const text = JSON.stringify(built.output[0].code).replaceAll('<', '\\u003c');
+      return html.replace('</body>', (end) => `<!--essay--><script type="application/json" id="editor">${text}</script><!--/essay-->\n${end}`);
     },
   },
 };
@@ -71,7 +86,7 @@ function ownWords(): Plugin {
 
 // One file with everything in it. The program puts the data of a run into its place.
 export default defineConfig({
-  plugins: [terminal, sources, essay(), ownWords(), viteSingleFile({ removeViteModuleLoader: true })],
+  plugins: [terminal, editor, sources, essay(), ownWords(), viteSingleFile({ removeViteModuleLoader: true })],
   build: { outDir: 'dist', target: 'es2023', modulePreload: false, reportCompressedSize: false },
   test: { testTimeout: 30_000, hookTimeout: 60_000, expect: { poll: { timeout: 20_000 } }, fileParallelism: false },
 });

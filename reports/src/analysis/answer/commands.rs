@@ -102,7 +102,7 @@ impl CommandRun {
 /// The commands that only read, unless an expectation checks them.
 pub(super) fn readings(run: &Run<'_>, checked: &SortedSet<CommandId>) -> Vec<CommandRun> {
     let mut commands = of_timeline(run);
-    commands.retain(|command| !checked.contains(&command.id) && only_reads(command.id, run));
+    commands.retain(|command| !checked.contains(&command.id) && is_reading(command.id, run));
     commands
 }
 
@@ -111,7 +111,7 @@ pub(super) fn failed(run: &Run<'_>, checked: &SortedSet<CommandId>) -> Vec<Comma
     let mut commands = of_timeline(run);
     commands.retain(|command| {
         let has_failed = !run.recording.command_details(command.id).errors.is_empty();
-        has_failed && !checked.contains(&command.id) && !only_reads(command.id, run)
+        has_failed && !checked.contains(&command.id) && !is_reading(command.id, run)
     });
     commands
 }
@@ -243,9 +243,11 @@ fn is_setup(record: &FactRecord, recording: &Recording) -> bool {
     })
 }
 
+pub(super) fn is_reading(command: CommandId, run: &Run<'_>) -> bool { run.recording.census.names().command(command).is_some_and(only_reads) }
+
 /// True for a command whose purpose is its output.
-pub(super) fn only_reads(command: CommandId, run: &Run<'_>) -> bool {
-    let Some(command) = run.recording.census.names().command(command) else { return false };
+#[must_use]
+pub fn only_reads(command: &DockerCommand) -> bool {
     match command {
         DockerCommand::Info
         | DockerCommand::FormattedInfo(_)

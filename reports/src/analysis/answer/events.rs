@@ -192,7 +192,7 @@ impl RunAnswer<'_> {
             );
             let services = names.services_of(command.id);
             let is_relevant = services.is_empty() || services.iter().any(|service| self.concerns(service));
-            if is_relevant && !creates && !has_failed && !commands::only_reads(command.id, self.run) {
+            if is_relevant && !creates && !has_failed && !commands::is_reading(command.id, self.run) {
                 entries.push(command.fact);
             }
         }

@@ -58,12 +58,6 @@ impl Cuts {
     }
 }
 
-/// True if a host that is cut off from these places reaches at most half of the managers.
-pub(super) fn lacks_majority(others: &[Place], members: &SortedSet<HostId>, setup: &Setup) -> bool {
-    let is_reached =
-        |member: &&HostId| !others.iter().any(|other| lies_in(Place::Host(**member), *other, setup));
-    members.iter().filter(is_reached).count() * 2 <= members.len()
-}
 
 /// True if `place` is `whole`, or a host in the zone `whole`.
 fn lies_in(place: Place, whole: Place, setup: &Setup) -> bool {

@@ -33,12 +33,10 @@ pub(super) struct HostTrack {
     pub(super) availability: Availability,
     /// Role and term of its manager.
     pub(super) raft: Option<(RaftRole, u64)>,
-    /// True while the control loops of its manager run.
-    pub(super) leads: bool,
+    
     /// What it cannot reach, in words.
     pub(super) cut_off: Option<String>,
-    /// True if it is cut off from so many managers that it cannot reach a majority.
-    pub(super) lacks_majority: bool,
+    
     pub(super) lines: Steps<HostLine>,
 }
 
@@ -53,7 +51,7 @@ pub(super) struct HostLine {
     /// True if its engine does not run.
     pub(super) is_off: bool,
     pub(super) is_cut_off: bool,
-    /// Its term, if it is the Raft leader and not cut off from a majority of the managers.
+    /// Its term, if it is the Raft leader .
     pub(super) leads_term: Option<u64>,
 }
 
@@ -112,9 +110,7 @@ impl<'a> Hosts<'a> {
             }
             Fact::RaftRole { host, role, term, .. } => self.touch(host).raft = Some((role, term)),
             Fact::Manager { host, event } if event != ManagerEvent::Started => {
-                let host = self.touch(host);
-                host.raft = None;
-                host.leads = false;
+                self.touch(host).raft = None;
             }
             Fact::RaftMember { host, is_member } => {
                 if is_member {
@@ -124,7 +120,7 @@ impl<'a> Hosts<'a> {
                 }
                 self.touched.insert(host);
             }
-            Fact::Leadership { host, active } => self.touch(host).leads = active,
+            
             Fact::NodeCreated { node, host } => {
                 self.nodes.insert(host, node);
                 let availability = self.joined_as.get(&node).copied().unwrap_or_default();
@@ -163,15 +159,13 @@ impl HostTrack {
             Fault::Restart { .. } => self.engine = Engine::Runs,
             _ => return,
         }
-        if self.engine != Engine::Runs {
-            self.raft = None;
-        }
-        if matches!(self.engine, Engine::NoPower | Engine::Down) {
-            self.leads = false;
-        }
+        if matches!(self.engine, Engine::NoPower | Engine::Down) { self.raft = None; }
     }
 
-    /// True if no manager has noticed that it is down.
+    /// Its term, if it runs and is a leader by Raft. All parts of the page name leaders by this rule.
+pub(super) fn leads_term(&self) -> Option<u64> { self.raft.filter(|(role, _)| *role == RaftRole::Leader && self.engine == Engine::Runs).map(|(_, term)| term) }
+
+/// True if no manager has noticed that it is down.
     pub(super) fn is_unnoticed(&self) -> bool {
         self.status == Some(NodeState::Ready)
     }
@@ -223,13 +217,8 @@ impl HostTrack {
             }
         };
         let concern = if self.cut_off.is_some() && is_ready { 2 } else { 0 };
-        let leads = self.raft.filter(|(role, _)| *role == RaftRole::Leader && !self.lacks_majority);
-        HostLine { text, concern, note, is_off: false, is_cut_off, leads_term: leads.map(|(_, term)| term) }
+        
+        HostLine { text, concern, note, is_off: false, is_cut_off, leads_term: self.leads_term() }
     }
 }
 
-/// The host that leads, as far as anyone can tell: of several that believe it, the one with the latest term.
-pub(super) fn leader<'a>(hosts: impl Iterator<Item = (HostId, &'a HostTrack)>) -> Option<HostId> {
-    let leading = hosts.filter(|(_, host)| host.leads);
-    leading.max_by_key(|(_, host)| host.raft.map_or(0, |(_, term)| term)).map(|(id, _)| id)
-}

@@ -14,9 +14,9 @@ use sim_core::record::Existence;
 use sim_core::{Recording, View};
 
 use super::PageView;
-use super::cuts::{Cuts, cut_off, lacks_majority};
+use super::cuts::{Cuts, cut_off};
 use super::headline::{ClusterNow, JobProgress, ServiceNow, headline_beside_loops};
-use super::hosts::{Engine, HostTrack, Hosts, leader};
+use super::hosts::{Engine, HostTrack, Hosts};
 use super::omitted::edges_of_loops;
 use super::steps::Steps;
 use super::swarm::SwarmTrack;
@@ -283,12 +283,7 @@ impl<'a> Replay<'a> {
         for host in setup.hosts.ids() {
             let text = cut.get(&Place::Host(host)).map(|others| cut_off(others, names, self.locale));
             if self.hosts.tracks[&host].cut_off != text {
-                let lacks_majority = cut
-                    .get(&Place::Host(host))
-                    .is_some_and(|others| lacks_majority(others, &self.hosts.members, setup));
-                let track = self.hosts.touch(host);
-                track.lacks_majority = lacks_majority;
-                track.cut_off = text;
+                self.hosts.touch(host).cut_off = text;
             }
         }
     }
@@ -491,7 +486,8 @@ impl<'a> Replay<'a> {
             asked_for: if is_idle { self.swarm.asked_for() } else { Vec::new() },
             lacks_majority: self.has_swarm && running * 2 <= members.len() && !members.is_empty(),
             down: down.map(|host| names.host(*host).to_owned()).collect(),
-            lacks_leader: self.has_swarm && leader(tracks.iter().map(|(id, host)| (*id, host))).is_none(),
+            lacks_leader: self.has_swarm && tracks.values().all(|host| host.leads_term().is_none()),
+has_noticed_a_loss: tracks.values().any(|host| host.status == Some(NodeState::Down)),
             cut_off: self.cuts.worst(self.run.view.setup(), names, self.locale),
         }
     }

@@ -94,10 +94,8 @@ impl Player {
         (is_new.then(|| start().bench.cluster), std::mem::take(&mut self.bench.log.actions))
     }
 
-    /// The time of the latest script, and the number of scripts.
-    pub(crate) fn last_script(&self) -> (SimTime, usize) {
-        (self.source.scripts.last().map_or(SimTime::ZERO, |(at, ..)| *at), self.source.scripts.len())
-    }
+    /// The time of the latest script.
+    pub(crate) fn last_script(&self) -> SimTime { self.source.scripts.last().map_or(SimTime::ZERO, |(at, ..)| *at) }
 
     /// Sets the flag that interrupts the player, which is of no further use after an interrupt.
     pub(in crate::lab) fn stop_on(&mut self, interrupt: Option<&'static AtomicBool>) {

@@ -53,7 +53,7 @@ pub(super) fn check(
         let before = paths.len();
         collect(given, &mut paths)?;
         if paths.len() == before {
-            let help = "a solution is a text file with lines of the shell";
+            let help = "a solution is a text file with lines of the shell, or a scenario that the web UI has saved";
             return Err(CliError::refused(format!("{} has no solutions", given.display()), help));
         }
     }
@@ -106,7 +106,7 @@ impl Subject<'_> {
             Subject::Mission(_) => None,
             Subject::Level(level) => Some(level),
             Subject::NamedByPath => {
-                let parts = path.iter().rev().map(OsStr::to_string_lossy);
+                let parts = path.iter().rev().map(|part| part.to_string_lossy().to_lowercase());
                 let mut nearer =
                     parts.take_while(|part| course.iter().all(|mission| !part.contains(&mission.name)));
                 nearer.find_map(|part| level_in(&part))
@@ -134,7 +134,7 @@ fn mark_for<'a>(missions: &[&'a Mission], path: &Path, locale: Locale) -> (Optio
 /// exactly the name of another mission and the file does not, as in `a-partition/with-constraints.sh`, that one comes first.
 fn named_by<'a>(path: &Path, course: &'a [Mission]) -> Vec<&'a Mission> {
     let nearest = path.iter().rev().find_map(|part| {
-        let part = part.to_string_lossy();
+        let part = part.to_string_lossy().to_lowercase();
         course.iter().filter(|mission| part.contains(&mission.name)).max_by_key(|mission| mission.name.len())
     });
     let exactly = |name: Option<&OsStr>| course.iter().find(|mission| name == Some(mission.name.as_ref()));

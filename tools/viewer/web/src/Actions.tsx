@@ -1,7 +1,8 @@
 /** Buttons that act on the selection. Those of a host, task or service type their line into the terminal. */
 import { useComputed } from '@preact/signals';
 import { Phase } from './data';
-import { busy, engine, timeline, toggle, type } from './engine';
+import { busy, engine, timeline, toggle } from './engine';
+import { type } from './entering';
 import { type Fact, type Run, valueAt } from './run';
 import { now, other, veil } from './state';
 import { promptHost } from './terminal/transcript';
@@ -78,7 +79,7 @@ export function Actions({ run, subject }: { run: Run; subject: string }) {
   return (
     <p class="actions">
       {all.map(([label, line]) => (
-        <button key={label} title={line} disabled={busy.value} onClick={() => void type(line)}>
+        <button key={label} title={line} disabled={busy.value} onClick={() => void type(line, { waits: false })}>
           {label}
         </button>
       ))}

@@ -4,7 +4,8 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { quoted } from './Actions';
 import { Phase, type Role } from './data';
-import { busy, engine, type } from './engine';
+import { busy, engine } from './engine';
+import { type } from './entering';
 import { roaming } from './roam';
 import { type Run, type Shelf, stepAt, type Tile } from './run';
 import { now, pick, picked, veil } from './state';
@@ -164,7 +165,7 @@ function Zone({ run, name, hosts, notes, isLarge }: ZoneProps) {
       <h2>
         {name} <span class="harm">{note}</span>
         {notes && engine.value && (
-          <button tabIndex={-1} title={line} disabled={busy.value} onClick={() => void type(line)}>
+          <button tabIndex={-1} title={line} disabled={busy.value} onClick={() => void type(line, { waits: false })}>
             {t(note ? 'page-reconnect' : 'page-disconnect')}
           </button>
         )}

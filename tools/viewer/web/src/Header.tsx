@@ -4,13 +4,13 @@ import { Fragment } from 'preact';
 import { useRef } from 'preact/hooks';
 import { refused } from './address';
 import type { PageData, RunData } from './data';
-import { downloadFile } from './download';
-import { mayLeavePage } from './secrets';
 import { diagnosis, Diagnosis } from './Diagnosis';
+import { draftOf, keepDraft } from './drafts';
 import { anotherSeed, busy, EARLIER_PLAYGROUND, engine, hasFiles, isTrusted, library, load, PLAYGROUND, problem, resetTyped, resume, revise, scenario, session, speak, typedLines } from './engine';
 import { left, placeOf } from './left';
 import { hasReport } from './report';
 import { Run } from './run';
+import { saveScenario } from './saving';
 import { dark, isStoryOpen, mission, other, turn, veil, view, views } from './state';
 import { plain } from './terminal/input';
 import { find, language, LANGUAGES, t, translated } from './words';
@@ -38,33 +38,38 @@ async function compare(file: File | undefined): Promise<void> {
   }
 }
 
-export async function download(text: string): Promise<void> {
-  if (!(await mayLeavePage([text], 'file'))) return;
-  downloadFile(`${scenario.value?.label.replace(/.*[/\\]|\.ya?ml$/g, '') ?? 'scenario'}.yaml`, text, 'text/yaml');
-}
-
 /** The scenario as text, to change anything. */
 function Editor() {
   const dialog = useRef<HTMLDialogElement>(null);
   const text = useSignal('');
+  const { text: shown = '', label = '' } = scenario.value ?? {};
+  const draftName = `scenario:${label}`;
+  const edit = (next: string): void => {
+    text.value = next;
+    keepDraft(draftName, next, shown);
+  };
   const start = async (): Promise<void> => {
-    if (await revise({ base: { text: text.value, label: scenario.value?.label ?? '' }, typed: [] })) dialog.current?.close();
+    // The text has the seed and the lines of the session.
+    if (!(await revise({ base: { text: text.value, label }, seed: undefined, typed: [] }))) return;
+    keepDraft(draftName, undefined);
+    dialog.current?.close();
   };
   const open = (): void => {
-    [text.value, problem.value] = [scenario.value?.text ?? '', ''];
+    [text.value, problem.value] = [draftOf(draftName) ?? shown, ''];
     dialog.current?.showModal();
   };
   return (
     <>
       <button onClick={open}>{t('page-scenario')}</button>
       <dialog ref={dialog} class="editor" aria-label={t('page-scenario')} onClose={() => (problem.value = '')}>
-        <textarea aria-label={t('page-scenario-text')} spellcheck={false} value={text} onInput={(event) => (text.value = event.currentTarget.value)} />
+        <textarea aria-label={t('page-scenario-text')} spellcheck={false} value={text} onInput={(event) => edit(event.currentTarget.value)} />
         {problem.value && <pre class="harm">{problem.value}</pre>}
         <p class="actions">
           <button disabled={busy.value} onClick={() => void start()}>
             {t('page-run')}
           </button>
-          <button onClick={() => void download(text.value)}>{t('page-save-file')}</button>
+          <button onClick={() => void saveScenario(text.value)}>{t('page-save-file')}</button>
+          {text.value !== shown && <button onClick={() => edit(shown)}>{t('page-editor-discard')}</button>}
           <button onClick={() => dialog.current?.close()}>{t('page-close')}</button>
         </p>
       </dialog>

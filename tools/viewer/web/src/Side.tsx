@@ -4,7 +4,8 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Actions, Switches } from './Actions';
 import { hueOf, LOOKS } from './Cluster';
 import { commandOf, Phase, type Role } from './data';
-import { library, PLAYGROUND, session, type, typedLines } from './engine';
+import { library, PLAYGROUND, session, typedLines } from './engine';
+import { type } from './entering';
 import { SYSTEMS } from './kubernetes/data';
 import { Command, Words } from './missions/parts';
 import { roaming } from './roam';
@@ -134,7 +135,7 @@ function Story({ run }: { run: Run }) {
   const isAll = useSignal(false);
   const list = useRef<HTMLOListElement>(null);
   const found = useComputed(() => entries(run, isAll.value, filter.value).filter((entry) => entry.time >= (veil.value.before ?? 0)));
-  const place = useComputed(() => found.value.findLastIndex((entry) => entry.last <= now.value)).value;
+  const place = useComputed(() => found.value.findLastIndex((entry) => (veil.value.future ? entry.last : entry.time) <= now.value)).value;
   const all = veil.value.future ? found.value.slice(0, place + 1) : found.value;
   const isCompared = view.value === 'kubernetes';
   const horizon = run.data.outline?.horizon;
@@ -463,7 +464,7 @@ function Welcome({ run, text, lines }: { run: Run; text: string; lines: string[]
       </p>
       <p class="actions">
         {lines.map((line) => (
-          <button key={line} onClick={() => void type(line)}>
+          <button key={line} onClick={() => void type(line, { waits: true })}>
             <Command text={line} />
           </button>
         ))}

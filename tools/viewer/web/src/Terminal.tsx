@@ -2,14 +2,15 @@
 import { computed, effect, signal, useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { quoted } from './Actions';
-import { address, ADDRESS_MAX, textsInAddress } from './address';
+import { ADDRESS_MAX } from './address';
+import { branchesBeside } from './branches';
 import type { Said } from './data';
-import { answered, busy, canUndo, engine, grammar, isGone, isServed, problem, scenario, type, undo } from './engine';
-import { download } from './Header';
-import { mayLeavePage } from './secrets';
-import { takeMissionWord } from './missions/play';
+import { answered, busy, canUndo, engine, grammar, isGone, isServed, problem, session, switchTo, timeOf, undo } from './engine';
+import { INTERRUPT, type } from './entering';
+import { part, takeMissionWord } from './missions/play';
 import type { Run } from './run';
-import { dark, dock, playing, run, veil } from './state';
+import { saveScenario, sharedAddress } from './saving';
+import { dark, dock, playing, run, seconds, veil } from './state';
 import { emulator, loadEmulator } from './terminal/emulator';
 import { Input, plain } from './terminal/input';
 import { listCommands } from './terminal/pasted';
@@ -22,6 +23,8 @@ import { t } from './words';
 const TABS_MAX = 8;
 /** The lines that a screen reader is given. */
 const SPOKEN_MAX = 30;
+/** The characters of its last line by which a branch is named. */
+const BRANCH_LINE_MAX = 50;
 const NOTICE_MS = 4_000;
 
 /** What was entered on this page, also if it was undone or refused. */
@@ -53,7 +56,8 @@ async function enter(text: string): Promise<void> {
   entered.push(text);
   if (takeMissionWord(text.trim())) return;
   pending.value = [...pending.value, text];
-  await type(text, listCommands);
+  // The steps of a lesson count only as a part of its session.
+  await type(text, { intercept: listCommands, waits: part.value === 'steps' || undefined });
   pending.value = pending.value.slice(1);
 }
 
@@ -117,10 +121,10 @@ function attach(place: HTMLElement): () => void {
     if (!playing.peek()) frame = requestAnimationFrame(() => grow(lines()));
   };
   const changes = new MutationObserver(makeRoom);
-  for (const part of document.querySelectorAll('.pictures, .aside')) changes.observe(part, { childList: true, subtree: true });
+  for (const area of document.querySelectorAll('.pictures, .aside')) changes.observe(area, { childList: true, subtree: true });
   addEventListener('resize', makeRoom);
   const ends = [
-    ...[content, playing, dock].map((part) => part.subscribe(makeRoom)),
+    ...[content, playing, dock].map((source) => source.subscribe(makeRoom)),
     // An answer arrives a moment before its line stops being pending. They are drawn together.
     content.subscribe(() => {
       clearTimeout(timer);
@@ -233,6 +237,28 @@ function HostTabs({ shown }: { shown: Run }) {
   );
 }
 
+/** The menu of the sessions whose lines were replaced. */
+function Branches() {
+  const branches = session.value ? branchesBeside(session.value) : [];
+  if (!branches.length) return null;
+  const title = t('page-branches', { count: branches.length });
+  const choose = (menu: HTMLSelectElement): void => {
+    const branch = branches[menu.selectedIndex - 1];
+    menu.selectedIndex = 0;
+    if (branch) void switchTo(branch);
+  };
+  return (
+    <select class="branches" aria-label={title} onChange={(event) => choose(event.currentTarget)}>
+      <option>{title}</option>
+      {branches.map(({ session: { typed } }, index) => {
+        const last = typed.at(-1) ?? { at: '0s', script: '' };
+        const line = plain(last.script.replace(INTERRUPT, '').split('\n')[0] ?? '').slice(0, BRANCH_LINE_MAX);
+        return <option key={index}>{t('page-branch', { time: seconds(timeOf(last), 1), line, count: typed.length })}</option>;
+      })}
+    </select>
+  );
+}
+
 function Tools() {
   const notice = useSignal('');
   const say = (text: string): void => {
@@ -240,8 +266,8 @@ function Tools() {
     setTimeout(() => (notice.value = ''), NOTICE_MS);
   };
   const share = async (): Promise<void> => {
-    if (!(await mayLeavePage(textsInAddress(true), 'link'))) return;
-    const text = await address(true);
+    const text = await sharedAddress();
+    if (text === undefined) return;
     if (text === null) return void (problem.value = t('page-share-too-long', { limit: ADDRESS_MAX }));
     const link = `${location.href.replace(/#.*/, '')}#${text}`;
     try {
@@ -254,11 +280,12 @@ function Tools() {
   return (
     <>
       <span role="status">{notice.value}</span>
+      <Branches />
       <button disabled={!canUndo()} onClick={() => void undo()}>
         {t('page-undo')}
       </button>
       <button onClick={() => void share()}>{t('page-share')}</button>
-      <button title={t('page-save-about')} onClick={() => void download(scenario.value?.text ?? '')}>
+      <button title={t('page-save-about')} onClick={() => void saveScenario()}>
         {t('page-save')}
       </button>
     </>

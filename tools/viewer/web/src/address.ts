@@ -84,7 +84,8 @@ export function textsInAddress(isShared: boolean): string[] {
 /** The part after `#` for the state of the page, or null if it is too long. With `privateId`, it has none of the user's texts. */
 export async function address(isShared = false, privateId?: string): Promise<string | null> {
   if (isEssay.value) return essayAddress(essayPlace.value);
-  if (level.value !== null) return levelAddress(level.value);
+  // Code that a link has brought stays in the address until the reader has decided on it.
+  if (level.value !== null) return (linkedCode.value === null ? undefined : (await linkToLevel(level.value, linkedCode.value))?.slice(1)) ?? levelAddress(level.value);
   const keys = new URLSearchParams();
   const current = session.value;
   const start = moment();
@@ -111,6 +112,12 @@ export async function linkToScenario(text: string, label: string, time: number):
   return `#${Math.ceil(time) / 1e6}&view=loop&v=${LINK_VERSION}&text=${await pack([[label, text]])}`;
 }
 
+/** The part after `#` for a scenario at the moment that is shown, or null if it is too long. */
+export async function linkToText(text: string, label: string): Promise<string | null> {
+  const link = `${moment()}${languagePart()}&view=${view.value}&v=${LINK_VERSION}&text=${await pack([[label, text]])}`;
+  return link.length > ADDRESS_MAX ? null : link;
+}
+
 /** The link to a section or a figure of the essay. */
 export const linkToEssay = (place: string): string => `#${essayAddress(place)}`;
 
@@ -124,7 +131,10 @@ export async function linkToLevel(name: string, code: string): Promise<string | 
 
 /** The moment and the selection: `42.5/web.5`. A served cluster that is watched at its present has no moment. */
 function moment(): string {
-  const name = /^[thsr]/.test(picked.value) ? `/${encodeURIComponent(run.value?.nameOf(picked.value) ?? '')}` : '';
+  const [shown, subject] = [run.value, picked.value];
+  let name = shown && /^[thsr]/.test(subject) ? `/${encodeURIComponent(shown.nameOf(subject))}` : '';
+  // A name means the latest task of its slot. An earlier one also needs its number.
+  if (shown && subject.startsWith('t') && subjectNamed(shown, shown.nameOf(subject), now.value) !== subject) name += `~${subject.slice(1)}`;
   const isLive = isServed.value && now.value >= (run.value?.end ?? 0);
   return `${isLive ? '' : Math.ceil(now.value) / 1e6}${name}`;
 }
@@ -133,6 +143,7 @@ let writes = 0;
 let isReading = true;
 /** The address as it was last read or written. If it differs, the user has changed it, and it is about to be read. */
 let known = '';
+let writtenMission: string | null = null;
 
 async function write(): Promise<void> {
   if (isReading || isReportShown.value || !run.value || refused.value) return;
@@ -145,7 +156,10 @@ async function write(): Promise<void> {
   const text = (await address(false, isPrivate ? id : undefined)) ?? moment();
   if (number !== writes || location.hash !== known) return;
   if (isPrivate) keepPrivate(id, kept);
-  history.replaceState(kept, '', `#${text}`);
+  // Back leads from a mission to what was shown before it.
+  if (mission.value !== null && mission.value !== writtenMission) history.pushState(kept, '', `#${text}`);
+  else history.replaceState(kept, '', `#${text}`);
+  writtenMission = mission.value;
   known = location.hash;
 }
 
@@ -170,7 +184,8 @@ function goTo(place: string, until: number): void {
   if (time && Number.isFinite(Number(time))) jump(Math.round(Number(time) * 1e6));
   if (Number.isFinite(until)) openIncident(now.value, until);
   else if (!isServed.value) zoomToStory();
-  picked.value = subjectNamed(shown, new URLSearchParams(`name=${rest.join('/')}`).get('name'), now.value);
+  const [name = '', task] = (new URLSearchParams(`name=${rest.join('/')}`).get('name') ?? '').split('~');
+  picked.value = task && shown.data.tasks[Number(task)]?.[0] === name ? `t${task}` : subjectNamed(shown, name, now.value);
 }
 
 /** The task, host, service or traffic that has a name at a time; empty if there is none. */
@@ -257,7 +272,7 @@ async function read(): Promise<void> {
   // The lines of the link may have asked for Kubernetes.
   if (run.value?.data.kubernetes) chooseView();
   goTo(place, parseFloat(keys.get('until') ?? '') * 1e6);
-  if (first) mission.value = keys.get('mission');
+  if (first) mission.value = writtenMission = keys.get('mission');
   isReading = false;
   void write();
 }
@@ -277,7 +292,7 @@ export async function followAddress(base: Base | null, isFrontPage = false): Pro
     }, REST_MS);
   };
   for (const part of [now, picked]) part.subscribe(later);
-  for (const part of [session, language, view, mission, level, isTrusted]) part.subscribe(() => queueMicrotask(() => void write()));
+  for (const part of [session, language, view, mission, level, linkedCode, isTrusted]) part.subscribe(() => queueMicrotask(() => void write()));
   // A link that did not run is given up once the user goes on with something else.
   effect(() => {
     if (session.value && !isReading) refused.value = null;

@@ -1,13 +1,13 @@
-/** The text editor of the page. */
+/** The editor for the files of the lab shell. */
 import { CodeJar } from 'codejar';
 
 /** A browser may make elements of line breaks. */
 export const textOf = (editor: HTMLElement): string => (editor.childElementCount ? editor.innerText : editor.textContent);
 
 /** Turns an element into an editor. `onChange` gets its text after each change. */
-export function createEditor(element: HTMLElement, text: string, options: { preserveIdent: boolean }, onChange?: (text: string) => void): CodeJar {
-  const jar = CodeJar(element, () => undefined, { tab: '  ', addClosing: false, ...options });
-  const report = (): void => onChange?.(textOf(element));
+export function createEditor(element: HTMLElement, text: string, onChange: (text: string) => unknown): CodeJar {
+  const jar = CodeJar(element, () => undefined, { tab: '  ', addClosing: false, preserveIdent: false });
+  const report = (): void => void onChange(textOf(element));
   element.setAttribute('autocorrect', 'off');
   jar.updateCode(text);
   jar.onUpdate(report);

@@ -1,11 +1,12 @@
 /** Asks an engine to run scenarios: the program that serves the page, or the one inside it. */
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
+import { type Branch, continues, keepBranch } from './branches';
 import { type Change, changed } from './changes';
 import type { Answer, Entry, Grammar, Library, RunData, Said } from './data';
 import { type Left, left, ofMissions, placeOf, setLeft } from './left';
 import { react } from './reactions';
 import { Run } from './run';
-import { extend, heading, jump, now, other, picked, playing, playTo, run, show, veil, view, zoomToStory } from './state';
+import { extend, heading, jump, now, other, picked, playing, run, show, veil, view, zoomToStory } from './state';
 import { language, t } from './words';
 
 type Ask = (question: object) => Promise<unknown>;
@@ -62,7 +63,7 @@ let queue: Promise<unknown> = Promise.resolve();
 let waiting = 0;
 
 /** Changes of the session take turns, so that lines that are typed quickly keep their order. */
-function inTurn<T>(change: () => Promise<T>): Promise<T> {
+export function inTurn<T>(change: () => Promise<T>): Promise<T> {
   busy.value = ++waiting > 0;
   const begin = (): Promise<T> => {
     problem.value = '';
@@ -99,23 +100,33 @@ let questions = 0;
 let held: { number: number; answer: Answer } | null = null;
 const hidesPast = computed(() => Boolean(veil.value.before));
 
-/**
- * The run of a session. If it `continues` the one that is shown, the engine keeps its cluster: it first tells what the new
- * lines print, and then what has changed in the run. `tools/viewer/src/live.rs` describes the questions.
- */
-async function answerFor({ base, seed, typed }: Session, continues = false): Promise<Answer | null> {
-  const all = { ...base, seed, add: typed, ...inLanguage() };
-  if (!continues) held = null;
-  if (!continues && !hidesPast.value) return ask<Answer>({ ask: 'run', ...all });
-  const live = { ...all, page: PAGE, number: ++questions, has: held?.number, hides_past: hidesPast.value };
-  if (continues) {
-    const entered = await ask<{ lines: Said[] }>({ ask: 'enter', ...live });
-    if (!entered) return null;
-    answered.value = entered.lines;
-  }
-  const got = await ask<Answer | { changes: Change[] }>({ ask: 'live', ...live });
+/** What the engine says about the last script of a session. `tools/viewer/src/live.rs` describes it. */
+export interface Entered {
+  lines: Said[];
+  at: string;
+  acts: boolean;
+  prompt: { host: string | null; container: string | null };
+}
+
+function liveQuestion({ base, seed, typed }: Session): object {
+  return { ...base, seed, add: typed, ...inLanguage(), page: PAGE, number: questions, has: held?.number, hides_past: hidesPast.value };
+}
+
+/** Plays the last script of a session. The engine keeps its cluster, but the page goes on showing the session that it has. */
+export function enter(next: Session): Promise<Entered | null> {
+  questions++;
+  return ask<Entered>({ ask: 'enter', ...liveQuestion(next) });
+}
+
+/** The run of a session. If that `wasEntered` just now, the engine only tells what has changed in the run. */
+async function answerFor(next: Session, wasEntered = false): Promise<Answer | null> {
+  if (!wasEntered) [held, questions] = [null, questions + 1];
+  if (!wasEntered && !hidesPast.value) return ask<Answer>({ ask: 'run', ...next.base, seed: next.seed, add: next.typed, ...inLanguage() });
+
+  const number = questions;
+  const got = await ask<Answer | { changes: Change[] }>({ ask: 'live', ...liveQuestion(next) });
   const answer = got && ('changes' in got ? held && changed(held.answer, got.changes) : got);
-  if (answer) held = { number: live.number, answer };
+  if (answer) held = { number, answer };
   else answered.value = [];
   return answer;
 }
@@ -128,9 +139,16 @@ effect(() => {
   untracked(() => void (typedLines().length && refresh()));
 });
 
-/** Shows the run of a session. */
+/** Whether the session that is shown was trusted when it was accepted. */
+let isShownTrusted = true;
+
+/** Shows the run of a session. Lines that it replaces stay as a branch. */
 export function accept(next: Session, answer: Answer, time?: number): void {
+  const last = session.value;
   batch(() => {
+    const isReplaced = last && placeOf(last.base) === placeOf(next.base) && !continues(next, last);
+    if (isReplaced) keepBranch({ session: last, time: Math.max(now.value, ...last.typed.map(timeOf)), isTrusted: isShownTrusted });
+    isShownTrusted = isTrusted.value;
     session.value = next;
     scenario.value = { text: answer.text, label: answer.label };
     timeline.value = answer.entries;
@@ -154,6 +172,7 @@ interface Beginning {
 
 /** True once the user has changed the session that was loaded. */
 let isChanged = false;
+export const hasChanged = (): boolean => isChanged;
 
 /** Keeps the session for a return. One that was only looked at does not replace earlier work. */
 function leave(wasTrusted: boolean): void {
@@ -188,9 +207,9 @@ export function load(base: Base, { time, seed, typed = [], ...beginning }: Begin
 }
 
 /** Goes on with another session, in a way that Undo takes back. */
-async function change(next: Session, time: number, continues = false): Promise<boolean> {
+async function change(next: Session, time: number, wasEntered = false): Promise<boolean> {
   const [last, then] = [session.value, now.value];
-  const answer = await answerFor(next, continues);
+  const answer = await answerFor(next, wasEntered);
   if (!answer) return false;
   batch(() => {
     isChanged = true;
@@ -199,6 +218,22 @@ async function change(next: Session, time: number, continues = false): Promise<b
     accept(next, answer, time);
   });
   return true;
+}
+
+/** Goes on with a session whose last script was just entered, from the time of that script. */
+export function continueWith(next: Session, { lines }: Entered): Promise<boolean> {
+  answered.value = lines;
+  return change(next, Math.max(...next.typed.map(timeOf)), true);
+}
+
+/** Goes to another branch of the scenario. */
+export function switchTo(branch: Branch): Promise<void> {
+  return inTurn(async () => {
+    // Undo leads back to the session that is shown, so that one must not gain access to files either.
+    const wasTrusted = isTrusted.value;
+    [playing.value, isTrusted.value] = [false, wasTrusted && branch.isTrusted];
+    if (!(await change(branch.session, branch.time))) isTrusted.value = wasTrusted;
+  });
 }
 
 /** Changes a part of the session, with the clock standing. */
@@ -264,36 +299,7 @@ export function undo(): Promise<void> {
   });
 }
 
-/**
- * Runs lines of the shell at this moment, or as soon as the lines before them have ended. Lines that were typed at a later
- * moment are dropped. If the lines change something or take time, the clock runs until the cluster is calm.
- * `intercept` sees them first, and returns true if it has dealt with them.
- */
-export function type(script: string, intercept?: (script: string) => Promise<boolean>): Promise<boolean> {
-  return inTurn(async () => {
-    if (await intercept?.(script)) return false;
-    if (isServed.value) return typeIntoServer(script);
-    const [current, shown] = [session.value, run.value];
-    if (!current || !shown) return false;
-    const kept = current.typed.filter((one) => timeOf(one) <= now.value);
-    const earlier = shown.entered(now.value, current.typed.map(timeOf));
-    const at = Math.ceil(Math.max(now.value, earlier.at(-1)?.ended ?? 0) / 1_000) * 1_000;
-    const typed = [...kept, { at: `${at / 1e6}s`, script }];
-    const goal = heading.value;
-    if (!(await change({ ...current, typed }, at, true))) return false;
-    const next = run.value ?? shown;
-    const own = next.entered(at, typed.map(timeOf)).slice(earlier.length);
-    const ended = Math.max(at, own.at(-1)?.ended ?? 0);
-    const calm = next.calmAfter(own[0]?.at ?? at, ended);
-    if (calm !== null) playTo(Math.max(calm, goal ?? 0));
-    else if (goal !== null && goal > ended) playTo(goal);
-    else jump(ended);
-    react(own);
-    return true;
-  });
-}
-
-async function typeIntoServer(line: string): Promise<boolean> {
+export async function typeIntoServer(line: string): Promise<boolean> {
   const known = run.value?.data.shell?.exchanges.length;
   if (!(await ask({ ask: 'shell', line }))) return false;
   jump(run.value?.end ?? 0);

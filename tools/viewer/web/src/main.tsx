@@ -8,7 +8,7 @@ import { Cluster } from './Cluster';
 import type { PageData } from './data';
 import { diagnosis } from './Diagnosis';
 import { shareProgress } from './sharedProgress';
-import { accept, engine, follow, grammar, hasFiles, inWorker, isGone, isServed, loadLibrary, overHttp, PLAYGROUND, problem } from './engine';
+import { accept, engine, follow, grammar, hasFiles, inWorker, isGone, isServed, loadLibrary, overHttp, PLAYGROUND, problem, session } from './engine';
 import { Essay } from './essay/Essay';
 import { EssayLink } from './essay/EssayLink';
 import { FileEditor } from './FileEditor';
@@ -66,11 +66,11 @@ function Playground() {
   const beside = view.value === 'hosts' ? other.value : null;
   const Picture = PICTURES[view.value];
   const hasMission = mission.value !== null;
-  const hasList = pasted.value !== null && !hasMission;
+  const hasList = pasted.value !== null && session.value !== null && !hasMission;
   const hasPanel = hasMission || hasList;
   const states = { 'with-mission': hasPanel, 'with-pick': picked.value !== '', 'with-story': isStoryOpen.value, 'with-kubernetes': 'kubernetes' in shown.data, [`dock-${dock.value}`]: true, [`turn-${turn.value}`]: hasPanel };
   return (
-    <div class={['page', ...Object.keys(states).filter((state) => states[state])].join(' ')}>
+    <div class={['page', ...Object.keys(states).filter((state) => states[state])].join(' ')} data-trace={shown.data.hash}>
       <Header shown={shown} />
       <main>
         <LinkNotice />

@@ -102,7 +102,7 @@ const WAIT = 500_000;
 /** How long the consequences of a line are followed. Those of a crash loop never end. */
 const CONSEQUENCES_MAX = 60_000_000;
 /** The most time between two lines that follow each other: the second that the shell takes to type, and rounding. */
-const TYPING = 1_001_000;
+export const TYPING = 1_001_000;
 
 export class Run {
   /** Runs with the same key look the same. */

@@ -3,6 +3,12 @@ import type { Page } from 'playwright-core';
 
 export const editor = (page: Page) => page.locator('.level-editor [role=textbox]');
 
+/** The code in the editor. */
+export async function codeOf(page: Page): Promise<string> {
+  await editor(page).waitFor();
+  return (await page.locator('.level-editor .cm-line').allTextContents()).join('\n');
+}
+
 /** Presses Test, after replacing the code if there is any. Returns the sentence of the verdict. */
 export async function tested(page: Page, code?: string): Promise<string> {
   if (code !== undefined) await editor(page).fill(code);

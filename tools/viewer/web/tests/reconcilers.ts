@@ -137,3 +137,34 @@ export function wrongFor(name: Name): Record<string, string> {
     ...TYPICAL[name],
   };
 }
+
+const MUTATIONS: [RegExp, string][] = [
+  [/ < /g, ' <= '],
+  [/ === /g, ' !== '],
+  [/ !== /g, ' === '],
+  [/ && /g, ' || '],
+  [/ - /g, ' + '],
+  [/ \+ /g, ' - '],
+  [/!(?=\w)/g, ''],
+  [/\.filter\(\w+\)/g, ''],
+  [/\.\.\.pending, /g, ''],
+  [/\b10\b/g, '5'],
+  [/\b10\b/g, '20'],
+  [/(?<=^ +)(?!const|return|\/\/)[\w.]+[( ].*;$/gm, ''],
+];
+
+/** The solution of a level, each time with one small change outside of its comments. */
+export function mutantsOf(name: Name): { change: string; code: string }[] {
+  const lines = solution(name).split('\n');
+  const mutants = [];
+  for (const [index, line] of lines.entries()) {
+    if (line.trim().startsWith('//')) continue;
+    for (const [pattern, replacement] of MUTATIONS) {
+      for (const match of line.matchAll(pattern)) {
+        const mutated = line.slice(0, match.index) + replacement + line.slice(match.index + match[0].length);
+        mutants.push({ change: `${line.trim()}  ->  ${mutated.trim()}`, code: lines.with(index, mutated).join('\n') });
+      }
+    }
+  }
+  return mutants;
+}

@@ -1,51 +1,51 @@
-/** The editor of a level, with line numbers. */
-import type { CodeJar } from 'codejar';
+/** The editor of a level. */
+import { signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { createEditor, textOf } from '../editor';
 import { t } from '../words';
+import type * as CodeMirror from './codemirror';
 
-interface Props {
+interface Props extends CodeMirror.EditorEvents {
   code: string;
   /** The line that has an error, from 1. */
   wrongLine?: number | null;
-  onChange: (code: string) => void;
-  onTest: () => void;
 }
 
-export function CodeEditor({ code, wrongLine, onChange, onTest }: Props) {
-  const [place, jar, isLeaving] = [useRef<HTMLDivElement>(null), useRef<CodeJar>(null), useRef(false)];
-  const latest = useRef(onChange);
-  latest.current = onChange;
+const library = signal<typeof CodeMirror | 'absent' | 'loading' | 'failed'>('absent');
+
+/** Runs the bundle of CodeMirror. A page that the program serves has it as text, and the web site as a file. */
+function loadLibrary(): void {
+  const source = document.getElementById('editor');
+  if (!source || (library.peek() !== 'absent' && library.peek() !== 'failed')) return;
+  const done = (): void => void (library.value = (window as { codeMirror?: typeof CodeMirror }).codeMirror ?? 'failed');
+
+  library.value = 'loading';
+  const script = document.createElement('script');
+  if (source.dataset.file) Object.assign(script, { src: source.dataset.file, onload: done, onerror: done });
+  else script.textContent = JSON.parse(source.textContent) as string;
+  document.head.append(script);
+  if (!script.src) done();
+}
+
+export function CodeEditor(props: Props) {
+  const [place, editor, latest] = [useRef<HTMLDivElement>(null), useRef<CodeMirror.Editor>(null), useRef(props)];
+  const [loaded, label] = [library.value, t('level-page-code')];
+  latest.current = props;
+
+  useLayoutEffect(loadLibrary, []);
   useLayoutEffect(() => {
-    if (!place.current) return;
-    const created = createEditor(place.current, code, { preserveIdent: true }, (text) => latest.current(text));
-    Object.assign(place.current.style, { whiteSpace: 'pre', overflow: 'visible' });
-    jar.current = created;
-    return () => created.destroy();
-  }, []);
-  useLayoutEffect(() => {
-    if (place.current && textOf(place.current) !== code) jar.current?.updateCode(code, false);
-  }, [code]);
-  useLayoutEffect(() => place.current?.parentElement?.querySelector('.is-wrong')?.scrollIntoView({ block: 'nearest' }), [wrongLine]);
-  // These keys must not reach CodeJar, which takes Tab for indentation.
-  const onKey = (event: KeyboardEvent): void => {
-    const isTest = event.key === 'Enter' && (event.ctrlKey || event.metaKey);
-    if (isTest || (event.key === 'Tab' && isLeaving.current)) event.stopPropagation();
-    if (event.key !== 'Shift') isLeaving.current = event.key === 'Escape';
-    if (!isTest) return;
-    event.preventDefault();
-    onTest();
-  };
+    if (!place.current || typeof loaded === 'string') return;
+    const created = loaded.createEditor(place.current, props.code, { onChange: (code) => latest.current.onChange(code), onTest: () => latest.current.onTest() });
+    editor.current = created;
+    return created.destroy;
+  }, [loaded]);
+  useLayoutEffect(() => editor.current?.setCode(props.code), [props.code, loaded]);
+  useLayoutEffect(() => editor.current?.markLine(props.wrongLine ?? null), [props.wrongLine, loaded]);
+  useLayoutEffect(() => editor.current?.setLabel(label), [label, loaded]);
+
   return (
-    <div class="level-editor" onKeyDownCapture={onKey}>
-      <div class="level-lines" aria-hidden="true">
-        {code.split('\n').map((_, index) => (
-          <div key={index} class={index + 1 === wrongLine ? 'is-wrong' : undefined}>
-            {index + 1}
-          </div>
-        ))}
-      </div>
-      <div ref={place} role="textbox" aria-multiline="true" aria-label={t('level-page-code')} aria-describedby="level-keys" tabIndex={0} autoCapitalize="off" />
-    </div>
+    <>
+      <div class="level-editor" ref={place} />
+      {loaded === 'failed' && <p class="harm">{t('level-page-no-editor')}</p>}
+    </>
   );
 }

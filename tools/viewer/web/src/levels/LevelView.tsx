@@ -7,7 +7,7 @@ import { problem } from '../engine';
 import { Button } from '../essay/Figure';
 import { Paragraphs, Words } from '../missions/parts';
 import { linkedCode } from '../state';
-import { t } from '../words';
+import { language, t } from '../words';
 import { CodeEditor } from './CodeEditor';
 import type { Batch, Course, Level, Verdict } from './data';
 import { FailureView } from './Failure';
@@ -18,10 +18,10 @@ import { testCode } from './test';
 /** The first levels in which a node can be given up, and in which there are versions, from 0. */
 const [FIRST_WITH_SILENCE, FIRST_WITH_VERSIONS] = [4, 6];
 
-/** The learner's code of the previous level. Someone who has skipped that one gets its solution. */
+/** The learner's latest code of an earlier level, or else the starter. */
 function firstCode({ levels, starter }: Course, index: number): string {
-  const previous = levels[index - 1];
-  return previous ? (progress.value[previous.name]?.passed ?? previous.solution) : starter;
+  const earlier = levels.slice(0, index).map(({ name }) => progress.value[name]?.passed ?? progress.value[name]?.code);
+  return earlier.findLast((code) => code !== undefined) ?? starter;
 }
 
 function Task({ level: { texts }, number }: { level: Level; number: number }) {
@@ -82,7 +82,17 @@ function LinkedCode({ code, take }: { code: string; take: (code: string) => void
   );
 }
 
-function Tools({ name, code, footer, reset }: { name: string; code: string; footer: string; reset: () => void }) {
+interface ToolsProps {
+  course: Course;
+  index: number;
+  code: string;
+  /** Replaces the code, with the first one of the level if there is none. */
+  replace: (code: string | undefined) => void;
+}
+
+function Tools({ course, index, code, replace }: ToolsProps) {
+  const [name, previous] = [course.levels[index]?.name ?? '', course.levels[index - 1]];
+  const replaced = progress.value[name]?.replaced;
   const remark = useSignal('');
   const share = async (): Promise<void> => {
     const link = await linkToLevel(name, code);
@@ -99,9 +109,11 @@ function Tools({ name, code, footer, reset }: { name: string; code: string; foot
   return (
     <>
       <p class="essay-tools">
-        <button onClick={() => downloadFile(`${name}.js`, code + footer)}>{t('level-page-download')}</button>
+        <button onClick={() => downloadFile(`${name}.js`, course.header + code + course.footer)}>{t('level-page-download')}</button>
         <button onClick={() => void share()}>{t('level-page-share')}</button>
-        <button onClick={() => confirm(t('level-page-reset-asks')) && reset()}>{t('level-page-reset')}</button>
+        <button onClick={() => replace(undefined)}>{t('level-page-reset')}</button>
+        {previous && progress.value[previous.name]?.passed === undefined && <button onClick={() => replace(previous.solution)}>{t('level-page-from-solution', { number: index })}</button>}
+        {replaced !== undefined && replaced !== code && <button onClick={() => replace(replaced)}>{t('level-page-bring-back')}</button>}
       </p>
       <p class="level-caption level-remark" role="status">{remark}</p>
     </>
@@ -125,6 +137,12 @@ export function LevelView({ course, level, index }: { course: Course; level: Lev
   const setCode = (next: string): void => {
     if (next !== codeNow()) note(level.name, { code: next });
   };
+  const replace = (next: string | undefined): void => {
+    // Code that can be had again at any time does not push the learner's own out.
+    const isOwn = ![firstCode(course, index), course.levels[index - 1]?.solution, next].includes(codeNow());
+    note(level.name, { code: next, ...(isOwn && { replaced: codeNow() }) });
+    result.value = null;
+  };
   useEffect(() => () => void (isShown.current = false), []);
   useEffect(() => {
     if (result.value) resultPlace.current?.scrollIntoView({ block: 'start' });
@@ -142,14 +160,21 @@ export function LevelView({ course, level, index }: { course: Course; level: Lev
     if (verdict?.passed) note(level.name, { passed: tested });
   };
 
-  const verdict = result.value?.verdict;
+  // A verdict is in the language in which it was asked for.
+  useEffect(() => {
+    if (result.value?.code === codeNow()) void test();
+    else result.value = null;
+  }, [language.value]);
+
+  // A failure helps while the code is edited, but a pass would be taken for one of the new code.
+  const verdict = result.value?.verdict.passed && result.value.code !== code ? undefined : result.value?.verdict;
   const wrongLine = verdict && !verdict.passed && result.value?.code === code ? verdict.line : null;
   const options = { silence: index >= FIRST_WITH_SILENCE ? course.silence : null, showsVersions: index >= FIRST_WITH_VERSIONS };
   return (
     <main class="level" aria-busy={isTesting.value}>
       <Task level={level} number={index + 1} />
       <section class="level-work">
-        {linkedCode.value !== null && <LinkedCode code={linkedCode.value} take={setCode} />}
+        {linkedCode.value !== null && <LinkedCode code={linkedCode.value} take={replace} />}
         <h2>{t('level-page-code')}</h2>
         <CodeEditor code={code} wrongLine={wrongLine} onChange={setCode} onTest={() => void test()} />
         <div class="essay-actions">
@@ -157,7 +182,7 @@ export function LevelView({ course, level, index }: { course: Course; level: Lev
           {batch.value && <Progress batch={batch.value} />}
           <span id="level-keys" class="level-caption" hidden={batch.value !== null}>{t('level-page-keys')}</span>
         </div>
-        <Tools name={level.name} code={code} footer={course.footer} reset={() => note(level.name, { code: undefined })} />
+        <Tools course={course} index={index} code={code} replace={replace} />
       </section>
       <section class={isTesting.value ? 'level-result is-stale' : 'level-result'} ref={resultPlace}>
         <div role="status">

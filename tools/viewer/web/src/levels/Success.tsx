@@ -32,6 +32,12 @@ export function Success({ verdict, level, next }: { verdict: Passed; level: Leve
   const source = sources[level.name];
   return (
     <>
+      {verdict.log.length > 0 && (
+        <details open class="level-log">
+          <summary>{t('level-passed-log')}</summary>
+          <pre tabIndex={0}>{verdict.log.map(([seconds, line]) => `${t('essay-clock', { seconds })}  ${line}`).join('\n')}</pre>
+        </details>
+      )}
       {verdict.comparison && <Comparison {...verdict.comparison} />}
       <h2>{t('level-page-afterwards')}</h2>
       <Paragraphs texts={level.texts.afterwards} />

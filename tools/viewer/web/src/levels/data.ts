@@ -5,6 +5,7 @@ export interface Course {
   /** The function that turns the line of a call into that of its answer. */
   answer_call: string;
   /** What makes a function a program for Node.js. */
+  header: string;
   footer: string;
   /** The seconds after which a node may be given up. */
   silence: number;
@@ -61,6 +62,8 @@ export interface Step {
 export interface Passed {
   passed: true;
   summary: string;
+  /** What the function has logged in the case without faults. */
+  log: [second: number, line: string][];
   comparison: { table: string[][]; method: string } | null;
 }
 

@@ -10,6 +10,8 @@ const FILE_SIZE_MAX = 1 << 20;
 export interface LevelProgress {
   /** What the editor has. */
   code?: string;
+  /** The code that a link, a solution or a new start has replaced. */
+  replaced?: string;
   /** The latest code that has passed. */
   passed?: string;
   /** The number of hints that have been given. */
@@ -31,7 +33,7 @@ function checked(value: unknown): AllProgress {
   const number = (part: unknown): number | undefined => (typeof part === 'number' ? part : undefined);
   for (const [name, entry] of Object.entries(isObject(value) ? value : {})) {
     if (!isName(name) || !isObject(entry)) continue;
-    all[name] = { code: text(entry.code), passed: text(entry.passed), hints: number(entry.hints), codeAt: number(entry.codeAt), passedAt: number(entry.passedAt) };
+    all[name] = { code: text(entry.code), replaced: text(entry.replaced), passed: text(entry.passed), hints: number(entry.hints), codeAt: number(entry.codeAt), passedAt: number(entry.passedAt) };
   }
   return all;
 }
@@ -73,7 +75,7 @@ export function mergeLevels(other: unknown, source: 'file' | 'copy'): string[] {
     };
     const [{ code, codeAt }, { passed, passedAt }] = [isNewer('code') ? theirs : ours, isNewer('passed') ? theirs : ours];
     const hints = (theirs.hints ?? 0) > (ours.hints ?? 0) ? theirs.hints : ours.hints;
-    merged[name] = { code, passed, hints, codeAt, passedAt };
+    merged[name] = { code, replaced: ours.replaced ?? theirs.replaced, passed, hints, codeAt, passedAt };
     if (theirs.code !== undefined && theirs.code !== code) keptLevels.push(name);
   }
   if (JSON.stringify(merged) !== JSON.stringify(progress.peek())) store(merged);

@@ -15,10 +15,12 @@ function notLoaded(error: LoadError): Failed {
 export async function testCode(course: Course, level: string, code: string, onProgress: (batch: Batch) => boolean): Promise<Verdict | null> {
   const sandbox = new Sandbox();
   try {
-    const error = await sandbox.load(code, course.answer_call);
-    if (error) return notLoaded(error);
+    // The engine is asked first. If its program has been stopped, the sandbox would not load either.
     const question = { ask: 'test', id: Math.random().toString(36).slice(2), ...inLanguage() };
     let answer = await ask<Batch | { verdict: Verdict }>({ ...question, level });
+    const error = answer && (await sandbox.load(code, course.answer_call));
+    if (error) return notLoaded(error);
+
     while (answer && 'calls' in answer) {
       if (!onProgress(answer)) return null;
       answer = await ask({ ...question, answers: await sandbox.answer(answer.calls) });

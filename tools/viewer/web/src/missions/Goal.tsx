@@ -1,17 +1,12 @@
 /** The second half of a mission: the goal, its hints, and the result of its check. */
-import { downloadFile } from '../download';
-import { mayLeavePage } from '../secrets';
 import { busy, typedLines } from '../engine';
+import { saveScenario } from '../saving';
 import { t } from '../words';
 import { follow, linkTo } from './Course';
 import type { Failure, Mission, Report } from './data';
 import { Body, Paragraphs, Words } from './parts';
-import { beginGoal, check, giveHint, isChecking, keyOf, lastAsked, report, show } from './play';
+import { beginGoal, check, giveHint, isChecking, keyOf, lastAsked, report, resetGoal, show } from './play';
 import { progressOf } from './progress';
-
-async function saveSolution(name: string, lines: string): Promise<void> {
-  if (await mayLeavePage([lines], 'file')) downloadFile(`${name}.sh`, lines);
-}
 
 function Seen({ failure }: { failure: Failure }) {
   return (
@@ -63,8 +58,8 @@ function Reached({ open, result }: { open: Mission; result: Report }) {
         {number !== null && next === null && <p>{t('mission-course-done')}</p>}
       </Body>
       <div class="foot">
-        <button onClick={() => void beginGoal(open, [])}>{t('mission-reset')}</button>
-        <button onClick={() => void saveSolution(open.name, result.solution)}>{t('mission-save')}</button>
+        <button onClick={() => void resetGoal(open)}>{t('mission-reset')}</button>
+        <button onClick={() => void saveScenario()}>{t('mission-save')}</button>
         <a class="main" href={linkTo(next ?? '')} onClick={(event) => follow(event, next ?? '')}>
           {t(next === null ? 'mission-all' : 'mission-next')}
         </a>
@@ -76,7 +71,7 @@ function Reached({ open, result }: { open: Mission; result: Report }) {
 export function Goal({ open }: { open: Mission }) {
   const result = report.value;
   const given = Math.min(progressOf(keyOf(open)).hints ?? 0, open.hints.length);
-  const last = lastAsked.value;
+  const [last, remark] = [lastAsked.value, result?.doubt ?? result?.failed_command];
   if (result?.passed) return <Reached open={open} result={result} />;
   return (
     <>
@@ -90,9 +85,9 @@ export function Goal({ open }: { open: Mission }) {
               <Words text={difference} />
             </p>
           ))}
-          {result?.doubt && (
+          {remark && (
             <p class="hint">
-              <Words text={result.doubt} />
+              <Words text={remark} />
             </p>
           )}
           {result && <p class="unseen">{t('mission-not-reached')}</p>}
@@ -108,7 +103,7 @@ export function Goal({ open }: { open: Mission }) {
         <button disabled={given >= open.hints.length} onClick={() => giveHint(open)}>
           {t('mission-hint')}
         </button>
-        <button disabled={!typedLines().length} onClick={() => void beginGoal(open, [])}>
+        <button disabled={!typedLines().length} onClick={() => void resetGoal(open)}>
           {t('mission-reset')}
         </button>
         <button class="main" aria-disabled={isChecking.value || busy.value} onClick={() => void check(open)}>

@@ -1,6 +1,7 @@
 /** The first half of a mission: the prediction, the steps that show the answer, and the explanation. */
 import { useComputed } from '@preact/signals';
-import { busy, type } from '../engine';
+import { busy } from '../engine';
+import { type } from '../entering';
 import { jump, now } from '../state';
 import { t } from '../words';
 import type { Mission, Step } from './data';
@@ -42,7 +43,7 @@ export function Steps({ open, step, chosen }: { open: Mission; step: Step; chose
     if (busy.value) return;
     // The learner may have gone back in time, which would take the commands since then back.
     if (!isThere) jump(stop.value);
-    void type(command);
+    void type(command, { waits: true });
   };
   const act = (): void => {
     if (next !== undefined) run(next);

@@ -61,6 +61,6 @@ export interface Report {
   /** For each check, its failure. */
   failures: (Failure | null)[];
   done: string | null;
-  /** The learner's lines, with their pauses. */
-  solution: string;
+  /** The first docker command that has failed, as a sentence. */
+  failed_command: string | null;
 }

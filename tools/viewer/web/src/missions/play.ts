@@ -1,7 +1,8 @@
 /** The open mission, and what it does to the cluster, the clock and the veil of the page. */
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import { subjectNamed } from '../address';
-import { ask, type Base, busy, load, problem, resume, session, timeOf, type Typed, typedLines, whenIdle } from '../engine';
+import { continues, keepBranch } from '../branches';
+import { ask, type Base, busy, hasChanged, load, problem, resume, revise, session, timeOf, type Typed, typedLines, whenIdle } from '../engine';
 import { left, ofMissions, placeOf, setLeft } from '../left';
 import type { Run } from '../run';
 import { jump, mission, now, picked, playTo, run, turn, veil, view } from '../state';
@@ -44,8 +45,10 @@ export const part = computed((): Part | null => {
 /** The name under which the progress of a mission is kept. */
 export const keyOf = ({ name, number }: Mission): string => (number === null ? `${FILE}:${name}` : name);
 
+const linesAndSeed = (): string => JSON.stringify([typedLines(), session.value?.seed]);
+
 /** The result of the last check, as long as nothing has been typed since. */
-export const report = computed(() => (checked.value && (part.value === 'test' || checked.value.typed === JSON.stringify(typedLines())) ? checked.value.report : null));
+export const report = computed(() => (checked.value && (part.value === 'test' || checked.value.typed === linesAndSeed()) ? checked.value.report : null));
 
 function which(): object {
   return { ...(mission.peek() === FILE ? kept.peek().file : { name: mission.peek() }), lang: language.peek() };
@@ -55,7 +58,7 @@ const stepsOf = (open: Mission): Base => ({ text: open.opening.text, label: labe
 
 /** Goes back to the prediction or to the first step, in a fresh cluster. */
 export async function begin(open: Mission, isPredicting: boolean): Promise<void> {
-  note(keyOf(open), isPredicting ? { step: 0, chosen: undefined } : { step: 0 });
+  note(keyOf(open), isPredicting ? { step: 0, chosen: undefined, stepLines: [] } : { step: 0, stepLines: [] });
   view.value = 'hosts';
   if (await load(stepsOf(open), { time: open.opening.begins })) setLeft(stepsOf(open), null);
 }
@@ -63,8 +66,13 @@ export async function begin(open: Mission, isPredicting: boolean): Promise<void>
 /** Goes on with the steps where the learner has left them. False if there is nothing to go on with. */
 async function resumeSteps(open: Mission): Promise<boolean> {
   const steps = left.value[placeOf(stepsOf(open))];
-  if (!steps?.session.typed.length || !('text' in steps.session.base) || steps.session.base.text !== open.opening.text) return false;
-  return resume(steps);
+  if (steps?.session.typed.length && 'text' in steps.session.base && steps.session.base.text === open.opening.text) return resume(steps);
+
+  // The tab in which the steps were begun has been closed.
+  const { stepLines: typed = [] } = progressOf(keyOf(open));
+  if (!typed.length || !(await load(stepsOf(open), { typed }))) return false;
+  jumpBehindLines(open.opening.begins);
+  return true;
 }
 
 /** Shows the cluster of the goal, with what the learner has typed for it or with other lines. */
@@ -73,9 +81,16 @@ export async function beginGoal(open: Mission, typed: Typed[] = progressOf(keyOf
   const base = { text, label: label(open, 'goal') };
   view.value = 'hosts';
   // Lines that the browser has kept may be too old for this version of the mission.
-  if (!(await load(base, { time: begins, typed }))) await load(base, { time: begins });
-  if (typedLines().length) jump(Math.max(begins, run.value?.data.shell?.calm ?? 0, run.value?.data.shell?.exchanges.at(-1)?.ended ?? 0));
+  if (!(await load(base, { time: begins, typed, seed: progressOf(keyOf(open)).seed }))) await load(base, { time: begins });
+  if (typedLines().length) jumpBehindLines(begins);
 }
+
+function jumpBehindLines(begins: number): void {
+  jump(Math.max(begins, run.value?.data.shell?.calm ?? 0, run.value?.data.shell?.exchanges.at(-1)?.ended ?? 0));
+}
+
+/** Drops the lines of the goal, in a way that Undo takes back. */
+export const resetGoal = (open: Mission): Promise<boolean> => revise({ typed: [] }, open.goal.opening.begins);
 
 export function giveHint(open: Mission): void {
   [lastAsked.value, turn.value] = ['hint', 'lesson'];
@@ -88,7 +103,7 @@ export function takeMissionWord(word: string): boolean {
   if (!['check', 'hint', 'reset'].includes(word) || (!open && word === 'reset')) return false;
   if (!open) problem.value = t('page-no-mission');
   else if (word === 'hint') giveHint(open);
-  else if (word === 'reset') void beginGoal(open, []);
+  else if (word === 'reset') void resetGoal(open);
   else void whenIdle().then(() => check(open));
   return true;
 }
@@ -96,12 +111,13 @@ export function takeMissionWord(word: string): boolean {
 export async function check(open: Mission): Promise<void> {
   [lastAsked.value, turn.value] = ['check', 'lesson'];
   if (isChecking.value || busy.value) return;
-  const add = typedLines();
+  const typed = linesAndSeed();
   isChecking.value = true;
-  const answer = await ask<Report>({ ask: 'check', ...which(), add });
+  noteGoal(open, true);
+  const answer = await ask<Report>({ ask: 'check', ...which(), add: typedLines(), seed: session.value?.seed });
   batch(() => {
     isChecking.value = false;
-    if (current.value?.name === open.name) checked.value = answer && { report: answer, typed: JSON.stringify(add) };
+    if (current.value?.name === open.name) checked.value = answer && { report: answer, typed };
     if (answer?.passed) note(keyOf(open), { isDone: true });
   });
 }
@@ -217,10 +233,22 @@ effect(() => {
   }
 });
 
-// The lines for the goal outlast a look at a failure, and at other missions.
+/** Keeps the lines of the goal. Other lines, as from another tab, become a branch, and give way only if the learner `hasWorked` here. */
+function noteGoal(open: Mission, hasWorked: boolean): void {
+  const [shown, { typed, seed }] = [session.value, progressOf(keyOf(open))];
+  if (!shown) return;
+  const noted = { base: shown.base, seed, typed: typed ?? [] };
+  if (!continues(shown, noted)) keepBranch({ session: noted, time: Math.max(...noted.typed.map(timeOf)), isTrusted: false });
+  if (hasWorked || continues(shown, noted)) note(keyOf(open), { typed: shown.typed, seed: shown.seed });
+}
+
+// The lines outlast a look at a failure or at other missions, and the tab.
 effect(() => {
-  const [open, typed] = [current.value, typedLines()];
-  if (open && part.value === 'goal') untracked(() => note(keyOf(open), { typed }));
+  const [open, shown, typed] = [current.value, part.value, typedLines()];
+  untracked(() => {
+    if (open && shown === 'goal') noteGoal(open, hasChanged());
+    if (open && shown === 'steps' && hasChanged()) note(keyOf(open), { stepLines: typed });
+  });
 });
 
 /** The step that the learner works on. */

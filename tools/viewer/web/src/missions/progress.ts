@@ -11,8 +11,11 @@ export interface Progress {
   step?: number;
   /** The number of hints that have been given. */
   hints?: number;
-  /** What was typed for the goal. */
+  /** What was typed for the goal, and with which seed if that is not the mission's. */
   typed?: Typed[];
+  seed?: number;
+  /** What was typed in the steps. */
+  stepLines?: Typed[];
   isDone?: boolean;
   /** When the lines, the step or the prediction last changed, in milliseconds since 1970. */
   changedAt?: number;

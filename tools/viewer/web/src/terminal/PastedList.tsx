@@ -3,7 +3,7 @@ import { busy } from '../engine';
 import { Body, Words } from '../missions/parts';
 import type { Run } from '../run';
 import { t } from '../words';
-import { addCommand, changeCommand, pasted, type PastedCommand, remaining, runNext } from './pasted';
+import { addCommand, changeCommand, done as commandsDone, pasted, type PastedCommand, remaining, runNext } from './pasted';
 
 function Command({ command, index, isDone, isNext }: { command: PastedCommand; index: number; isDone: boolean; isNext: boolean }) {
   const { host, text, is_skipped: isSkipped, remarks } = command;
@@ -39,7 +39,7 @@ function Command({ command, index, isDone, isNext }: { command: PastedCommand; i
 }
 
 export function PastedList({ run }: { run: Run }) {
-  const { commands = [], done = 0 } = pasted.value ?? {};
+  const [commands, done] = [pasted.value?.commands ?? [], commandsDone.value];
   const [next] = remaining();
   const hosts = new Set([...run.data.hosts.map(({ name }) => name), ...commands.flatMap(({ host }) => host ?? [])]);
   const isOff = busy.value || next === undefined;

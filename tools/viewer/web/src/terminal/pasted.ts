@@ -1,7 +1,9 @@
 /** The commands of a pasted tutorial, which the user corrects and runs one by one. */
-import { signal } from '@preact/signals';
-import { ask, inLanguage, isServed, scenario, session, type } from '../engine';
+import { computed } from '@preact/signals';
+import { ask, inLanguage, isServed, scenario, session, type Typed, typedLines } from '../engine';
+import { type } from '../entering';
 import { mission, now, turn } from '../state';
+import { storedSignal } from '../stored';
 
 /** `tools/viewer/src/pasted.rs` describes it. */
 export interface PastedCommand {
@@ -12,15 +14,26 @@ export interface PastedCommand {
   remarks: string[];
 }
 
-/** The list, and how many of its commands lie behind. */
-export const pasted = signal<{ commands: PastedCommand[]; done: number } | null>(null);
+interface PastedList {
+  commands: PastedCommand[];
+  /** Each script that has run some of them, with the number of commands that lay behind after it. */
+  runs: { typed: Typed; done: number }[];
+}
+
+export const pasted = storedSignal<PastedList | null>('sessionStorage', 'swarm-sim.pasted', null);
+
+/** How many commands of the list lie behind. That follows the session, also after Undo. */
+export const done = computed((): number => {
+  const hasRun = ({ typed }: PastedList['runs'][number]): boolean => typedLines().some(({ at, script }) => at === typed.at && script === typed.script);
+  return Math.max(0, ...(pasted.value?.runs.filter(hasRun).map((run) => run.done) ?? []));
+});
 
 /** Opens the list if the shell would have to guess which lines of a text are commands. False if the text can run as it is. */
 export async function listCommands(text: string): Promise<boolean> {
   if (!text.includes('\n') || isServed.value || mission.value) return false;
   const question = { ask: 'extract', ...scenario.value, seed: session.value?.seed, at: `${Math.ceil(now.value / 1_000)}ms`, pasted: text, ...inLanguage() };
   const commands = (await ask<{ commands: PastedCommand[] | null }>(question))?.commands;
-  if (commands) [pasted.value, mission.value, turn.value] = [{ commands, done: 0 }, null, 'lesson'];
+  if (commands) [pasted.value, mission.value, turn.value] = [{ commands, runs: [] }, null, 'lesson'];
   return Boolean(commands);
 }
 
@@ -37,13 +50,15 @@ export function addCommand(index: number): void {
 
 /** The indices of the commands that are still to run. */
 export function remaining(): number[] {
-  const { commands = [], done = 0 } = pasted.value ?? {};
-  return commands.flatMap(({ text, is_skipped }, index) => (index >= done && !is_skipped && text.trim() ? [index] : []));
+  const { commands = [] } = pasted.value ?? {};
+  return commands.flatMap(({ text, is_skipped }, index) => (index >= done.value && !is_skipped && text.trim() ? [index] : []));
 }
 
 /** Runs the next commands, each behind the prompt of its host. */
 export async function runNext(count: number): Promise<void> {
   const indices = remaining().slice(0, count);
   const lines = indices.flatMap((index) => pasted.value?.commands[index] ?? []).map(({ host, text }) => `${host ? `[${host}]` : ''}$ ${text}`);
-  if (lines.length && (await type(lines.join('\n'))) && pasted.value) pasted.value = { ...pasted.value, done: Math.max(...indices) + 1 };
+  if (!lines.length || !(await type(lines.join('\n'), { waits: true }))) return;
+  const typed = typedLines().at(-1);
+  if (pasted.value && typed) pasted.value = { ...pasted.value, runs: [...pasted.value.runs, { typed, done: Math.max(...indices) + 1 }] };
 }

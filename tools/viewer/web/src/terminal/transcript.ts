@@ -2,6 +2,7 @@
 import { computed } from '@preact/signals';
 import type { Exchange, Said } from '../data';
 import { timeOf, typedLines } from '../engine';
+import { looks } from '../entering';
 import { type Run, valueAt } from '../run';
 import { now, run, veil } from '../state';
 
@@ -33,14 +34,16 @@ export const transcript = computed((): Said[] => {
   const [time, before = 0] = [now.peek(), veil.value.before];
   const begun = progress.value ? commands.value.filter((one) => one.at <= time) : [];
   const told = (one: Exchange, isAnswered: boolean): Exchange => (isAnswered || one.ended <= time ? one : { ...one, out: '', exit: null });
-  return [...begun.map((one) => told(one, false)), ...lines.map((one) => told(one, one.at >= answeredFrom.value))]
+  const past = [...begun.map((one) => told(one, false)), ...lines.map((one) => told(one, one.at >= answeredFrom.value))]
     .filter((one) => one.at >= Math.min(before, answeredFrom.value))
     .sort((one, other) => one.at - other.at)
     .map((one) => ({ ...one, host: nameOf(one.host) }));
+  return [...past, ...(looks.value?.lines ?? [])];
 });
 
 /** The host on which a line runs that is entered now. The shell leaves one without power for a manager, or for any. */
 export const promptHost = computed((): string => {
+  if (looks.value?.prompt.host) return looks.value.prompt.host;
   const { shell, loops, hosts = [] } = run.value?.data ?? {};
   const own = shell?.exchanges[entered.value]?.host ?? shell?.host ?? 0;
   const isUp = (host: number): boolean => valueAt(loops?.hosts[host] ?? [], now.value)?.[1] !== 'off';
@@ -51,6 +54,7 @@ export const promptHost = computed((): string => {
 
 /** The container in which that line runs. */
 export const promptContainer = computed((): string | undefined => {
+  if (looks.value) return looks.value.prompt.container ?? undefined;
   const shell = run.value?.data.shell;
   return (shell?.exchanges[entered.value] ?? shell)?.container ?? undefined;
 });

@@ -1,5 +1,6 @@
 /** The links between hosts, and the three ports on the links of the chosen host. */
-import { engine, isServed, type } from '../engine';
+import { engine, isServed } from '../engine';
+import { type } from '../entering';
 import { t } from '../words';
 import type { Network } from './NetworkData';
 import { closedWays, type Group, groups, type Link, link, linkScript, partitions, portScript, type Trouble, troubles, troubleText } from './NetworkFaults';
@@ -91,7 +92,7 @@ function Graph({ network, time, chosen, choose, all, links }: Props & { all: Gro
             const margin = isCut || isCrowded ? 0 : faults.length * 0.65 * em;
             const isOwn = one.one.hosts[0] === chosen || one.other.hosts[0] === chosen;
             return (
-              <g key={path} class={`net-link ${faults.length ? 'net-faulty' : isOwn ? 'net-own' : ''}`} data-link={`${one.one.name} ${one.other.name}`} onClick={() => canType() && void type(script)}>
+              <g key={path} class={`net-link ${faults.length ? 'net-faulty' : isOwn ? 'net-own' : ''}`} data-link={`${one.one.name} ${one.other.name}`} onClick={() => canType() && void type(script, { waits: false })}>
                 <title>{canType() ? `${linkText(one)}\n$ ${hint(script)}` : linkText(one)}</title>
                 <path class="net-reach" d={path} />
                 <path d={path} stroke-dasharray={isCut ? '3 5' : undefined} />
@@ -131,7 +132,7 @@ function Graph({ network, time, chosen, choose, all, links }: Props & { all: Gro
 function Switch({ script, label, state, children }: { script: string; label: string; state: string; children: string }) {
   if (!canType()) return <span class={`net-switch ${state}`} title={label}>{children}</span>;
   return (
-    <button class={`net-switch ${state}`} title={`${label}\n$ ${hint(script)}`} onClick={() => void type(script)}>
+    <button class={`net-switch ${state}`} title={`${label}\n$ ${hint(script)}`} onClick={() => void type(script, { waits: false })}>
       {children}
     </button>
   );

@@ -1,0 +1,34 @@
+/** The sessions whose lines were replaced by others: after acting in the past, Undo, a new start, or work in another tab. */
+import type { Session } from './engine';
+import { placeOf } from './left';
+import { storedSignal } from './stored';
+
+/** The browser keeps the latest so many, of all scenarios together. */
+const COUNT_MAX = 60;
+
+export interface Branch {
+  session: Session;
+  time: number;
+  isTrusted: boolean;
+}
+
+const all = storedSignal<Branch[]>('localStorage', 'swarm-sim.branches', []);
+
+const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
+
+/** True if a session has all lines of an earlier one, so that nothing of that is lost. */
+export function continues(later: Session, earlier: Session): boolean {
+  const hasSameBase = later.base === earlier.base || isSame(later.base, earlier.base);
+  return hasSameBase && earlier.typed.every((typed, index) => isSame(typed, later.typed[index]));
+}
+
+export function keepBranch(branch: Branch): void {
+  const { session } = branch;
+  if (!session.typed.length || all.peek().some((known) => continues(known.session, session))) return;
+  all.value = [...all.peek().filter((known) => !continues(session, known.session)), branch].slice(-COUNT_MAX);
+}
+
+/** The branches of the scenario of a session that have lines which it lacks, the latest first. */
+export function branchesBeside(current: Session): Branch[] {
+  return all.value.filter(({ session }) => placeOf(session.base) === placeOf(current.base) && !continues(current, session)).reverse();
+}
