@@ -3325,6 +3325,7 @@ page-afresh-about = Drop all lines that you typed in this scenario. Undo brings 
 page-seed = seed { $seed }
 page-one-run = One run
 page-without = Without line { $line }: { $text }
+page-without-typed = Without { $text }
 page-without-title = { $count ->
     [one] without line { $lines }
    *[other] without lines { $lines }
@@ -3420,6 +3421,7 @@ page-pasted-add = Add a command
 page-pasted-next = Run the next
 page-pasted-all = Run all
 page-diagnosis = Diagnosis
+page-before-mission = The mission begins at { $time }. Before that, you can only look.
 page-no-mission = There is no goal to check. `check`, `hint` and `reset` work in the goal of a mission.
 page-turns = What is shown
 page-turn-lesson = Lesson
@@ -4739,6 +4741,7 @@ mission-differs-autolock = { $is_locked ->
 }
 mission-no-new-hosts = The goal has to be reached with the hosts that the mission has. Start again.
 mission-unknown-check = The health check of { $service } cannot be tested: the lab does not know what its command does. Ask the program with `curl` or `wget`, on `localhost`.
+mission-too-early = A line comes before the mission begins at { $time } s. Start again, and enter your lines from then on.
 mission-too-many-tasks = These lines ask for more than { $max } tasks. Start again with fewer replicas.
 mission-no-why = in this mission, the cause is yours to find
 mission-not-named = Its path names no mission or level of the course.
@@ -5891,6 +5894,7 @@ exposure-earlier-took = { $time ->
    *[other] { $clause }; that replacement took { $time }
   }
 exposure-duration = the outage of { $service } consisted of { $parts }
+exposure-duration-after-stop = a task gets no requests while it is being stopped; after that, the outage of { $service } consisted of { $parts }
 
 ## Failed expectations about placement and counts
 
@@ -5931,11 +5935,11 @@ tried-but = { $drawback ->
    *[other] { $line }, but { $drawback }
   }
 tried-whole-run = in the whole run, { $line }
-tried-at-worst = { $clause } (at worst { $worst } with { $seeds ->
-    [one] one other seed
-   *[other] { $seeds } other seeds
+tried-at-worst = { $clause } (at worst { $worst } in { $seeds ->
+    [one] one other run
+   *[other] { $seeds } other runs
   })
-tried-not-always = { $clause } (not with every seed)
+tried-not-always = { $clause } (not in every run)
 tried-data =
     .none = { $services } keeps its data
     .same = the data of { $services } is still harmed

@@ -2446,6 +2446,7 @@ page-afresh-about = 이 시나리오에서 입력한 명령을 모두 지웁니�
 page-seed = 시드 { $seed }
 page-one-run = 비교 끝내기
 page-without = { $line }행 제외: { $text }
+page-without-typed = { $text } 제외
 page-without-title = { $lines }행 제외
 page-full-run = 전체 실행
 page-without-invalid = 이 항목을 제외하면 나머지 시나리오가 유효하지 않습니다.
@@ -2535,6 +2536,7 @@ page-pasted-add = 명령 추가
 page-pasted-next = 다음 명령 실행
 page-pasted-all = 모두 실행
 page-diagnosis = 진단
+page-before-mission = 미션은 { $time }에 시작됩니다. 그 전에는 살펴보기만 할 수 있습니다.
 page-no-mission = 검사할 목표가 없습니다. `check`, `hint`, `reset`은 미션의 목표 단계에서 쓸 수 있습니다.
 page-turns = 표시할 화면
 page-turn-lesson = 설명
@@ -3877,6 +3879,7 @@ mission-differs-autolock = { $is_locked ->
 }
 mission-no-new-hosts = 미션에 있는 호스트만으로 목표를 달성해야 합니다. 처음부터 다시 해 보세요.
 mission-unknown-check = { $service } 서비스의 헬스 체크는 검사할 수 없습니다. 그 명령이 무엇을 하는지 알 수 없기 때문입니다. `curl`이나 `wget`으로 `localhost`의 프로그램에 요청해 보세요.
+mission-too-early = 미션이 시작되는 { $time }초보다 앞선 명령이 있습니다. 처음부터 다시 시작해서 그 뒤에 입력하세요.
 mission-too-many-tasks = 입력한 명령이 요청하는 태스크가 { $max }개를 넘습니다. 레플리카를 줄여서 처음부터 다시 해 보세요.
 mission-no-why = 이 미션에서는 원인을 직접 찾아야 합니다
 mission-not-named = 경로에 과정의 미션이나 레벨 이름이 없습니다.
@@ -4367,7 +4370,7 @@ mission-stacks = 파일 하나로 배포하는 스택
     .see-3 = shop_web의 레플리카는 두 개가 되었고, shop_cache는 그대로 남아 있습니다.
     .explain-1 = 스웜은 파일을 보지 않습니다. docker 클라이언트가 파일을 읽고, 적힌 서비스를 하나씩 만들거나 업데이트합니다. 파일에 없는 것은 건드리지 않습니다.
     .explain-2 = 한 스택의 서비스들은 오버레이 네트워크를 함께 쓰고, 그 안에서 짧은 이름으로 서로를 찾습니다.
-    .goal = 스택 shop을 서비스 두 개로만 구성하세요. web은 nginx 레플리카 세 개로 8080번 포트에서 응답하고, api는 httpd 레플리카 두 개입니다. web은 api라는 이름으로 api를 호출할 수 있어야 합니다.
+    .goal = 스택 shop을 서비스 두 개로만 구성하세요. web은 nginx 레플리카 세 개로 8080번 포트에서 응답하고, api는 httpd 레플리카 두 개입니다. 이미지에는 태그를 붙이지 마세요. web은 api라는 이름으로 api를 호출할 수 있어야 합니다.
     .check-1 = 스택에 web 세 개와 api 두 개가 있다
     .check-2 = web이 8080번 포트에서 응답한다
     .check-3 = web이 이름으로 api에 접속한다
@@ -5493,6 +5496,7 @@ exposure-earlier-took = { $time ->
    *[other] { $clause }(그 교체에 { $time } 걸림)
   }
 exposure-duration = { $service } 서비스의 중단 시간 내역: { $parts }
+exposure-duration-after-stop = 중지되는 태스크는 요청을 받지 않습니다. 그 뒤 { $service } 서비스의 중단 시간 내역: { $parts }
 
 ## Failed expectations about placement and counts
 
@@ -5533,8 +5537,8 @@ tried-but = { $drawback ->
    *[other] { $line }. 단, { $drawback }
   }
 tried-whole-run = 실행 전체에서 { $line }
-tried-at-worst = { $clause }(다른 시드 { $seeds }개에서는 최대 { $worst })
-tried-not-always = { $clause }(모든 시드에서 그렇지는 않음)
+tried-at-worst = { $clause }(다른 실행 { $seeds }번에서는 최대 { $worst })
+tried-not-always = { $clause }(모든 실행에서 그렇지는 않음)
 tried-data =
     .none = { $services } 서비스의 데이터가 유지됨
     .same = { $services } 서비스의 데이터가 여전히 손상됨

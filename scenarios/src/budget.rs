@@ -24,6 +24,8 @@ pub enum Share {
     CausesAndAdvice,
     /// The part of these that checks the repetitions of one command or fault.
     AlikeCauses,
+    /// The part that `run` spends on fixes, unless that leaves too few runs for each finding.
+    QuickFixes,
     /// The further seeds of a plan, which leave most of the budget to its advice.
     PlanSeeds,
     /// The cases of a storm around a file. Its crash points can take as much again.
@@ -47,6 +49,7 @@ impl Share {
         match self {
             Share::Ties | Share::AlikeCauses => 150_000,
             Share::CausesAndAdvice => WORK_MAX - Share::Ties.work_max(),
+            Share::QuickFixes => 350_000,
             Share::PlanSeeds => 250_000,
             Share::StormCases => 5_500_000,
             Share::AuditedHosts => 2_000_000,

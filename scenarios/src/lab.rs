@@ -42,8 +42,8 @@ pub use self::completion::{completions, words};
 use self::draft::{Draft, Progress};
 pub use self::grammar::grammar;
 pub use self::page::writing;
-pub(crate) use self::player::{AppliedAction, Player, Wording};
 pub use self::player::PlayedScript;
+pub(crate) use self::player::{AppliedAction, Player, Wording};
 pub use self::shell::Shell;
 pub use self::statements::{is_incomplete, is_page};
 use crate::embedded_files::EmbeddedFiles;
@@ -74,7 +74,10 @@ pub fn translate(scenario: &mut Scenario, locale: Locale) {
 /// A session of the lab shell in the cluster of a scenario.
 #[derive(Clone)]
 pub struct Lab {
-    draft: Draft, player: Player, files: EmbeddedFiles, }
+    draft: Draft,
+    player: Player,
+    files: EmbeddedFiles,
+}
 
 impl Lab {
     /// A session in a scenario that was read from `text`, with `seed` if that is not the seed of the text.
@@ -118,19 +121,20 @@ impl Lab {
     }
 
     /// Like [`Lab::try_enter`], for scripts with their times. [`Lab::scenario`] does not have them.
-pub fn try_play(&mut self, more: u64, scripts: &[(SimTime, String)]) -> Option<Vec<Exchange>> {
-self.player.limit_tasks(more);
-let (before, mut not_understood) = (self.player.exchanges.len(), Vec::new());
-for (at, text) in scripts {
-self.player.play((*at, None, text.clone()), &Client::without_files());
-not_understood.append(&mut self.player.shell.not_understood);
-}
+    pub fn try_play(&mut self, more: u64, scripts: &[(SimTime, String)]) -> Option<Vec<Exchange>> {
+        self.player.limit_tasks(more);
+        let (before, mut not_understood) = (self.player.exchanges.len(), Vec::new());
+        for (at, text) in scripts {
+            self.player.play((*at, None, text.clone()), &Client::without_files());
+            not_understood.append(&mut self.player.shell.not_understood);
+        }
 
-self.player.shell.not_understood = not_understood;
-(!self.player.has_too_many_tasks()).then(|| self.player.exchanges.get(before..).unwrap_or_default().to_vec())
-}
+        self.player.shell.not_understood = not_understood;
+        (!self.player.has_too_many_tasks())
+            .then(|| self.player.exchanges.get(before..).unwrap_or_default().to_vec())
+    }
 
-/// The end of the scenario.
+    /// The end of the scenario.
     #[must_use]
     pub fn end_of_scenario(&self) -> SimTime {
         self.draft.until
@@ -184,7 +188,9 @@ self.player.shell.not_understood = not_understood;
     ) -> Vec<Exchange> {
         let at = self.cluster().now().max(self.player.shell.ready);
         let before = self.player.exchanges.len();
-        self.files.before(client, |client| self.player.play_with_progress((at, None, text.to_owned()), client, on_progress));
+        self.files.before(client, |client| {
+            self.player.play_with_progress((at, None, text.to_owned()), client, on_progress)
+        });
         let mut exchanges = self.player.exchanges.get(before..).unwrap_or_default().to_vec();
         self.player.withhold_hints(&mut exchanges);
         if !exchanges.is_empty() {

@@ -53,7 +53,6 @@ pub mod zones;
 pub use cluster::Cluster;
 use docker_commands as docker;
 pub use docker_commands::{api, deploy_of_objects, shell, stack_deploy, suggest, units};
-pub use embedded_files::with_embedded_files;
 pub use error::{CommandProblem, Location, NameKind, Problem, ScenarioError, ScenarioErrors};
 pub use expect::{
     Bounds, ClusterCondition, CommandOutcome, ContainerCount, DataCondition, Expectation, ExpectationSubject,

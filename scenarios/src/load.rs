@@ -12,8 +12,8 @@ use stacks::Client;
 pub(crate) use self::scripts::played_with;
 use self::scripts::resolve_and_play;
 use crate::embedded_files::EmbeddedFiles;
-use crate::file::ScenarioFile;
 use crate::fault_plan::FaultPlan;
+use crate::file::ScenarioFile;
 use crate::generated;
 use crate::known_images::{self, ImagesFile};
 use crate::lab::Lab;
@@ -103,8 +103,9 @@ pub fn parse_without(
         Ok::<_, ScenarioErrors>((file, written))
     };
     let load = |file: &ScenarioFile| {
-let play = |client: &Client<'_>| resolve_and_play(file, &source, options, client);
-EmbeddedFiles::of_file(file).before(client, |client| client.with_file_budget(play)) };
+        let play = |client: &Client<'_>| resolve_and_play(file, &source, options, client);
+        EmbeddedFiles::of_file(file).before(client, |client| client.with_file_budget(play))
+    };
     let (file, written) = read(&[])?;
     let mut scenario = load(&file)?;
     // Known images depend on the tags and settings of their services, which only the timeline tells.

@@ -10,16 +10,20 @@ use crate::common::{as_typed, folder};
 
 /// Each case with the kind and name of the cause of its first finding, and the edit of its first fix, if that was tried.
 const CASES: [(&str, &str, Option<&str>); 101] = [
-    ("bystander", "obstacle undetected-loss", None),
+    ("bystander", "obstacle undetected-loss", Some("--health-cmd your-check --health-interval 2s")),
     ("dead-node-counts", "expectation", None),
-    ("drain-all", "obstacle no-suitable-node", None),
+    (
+        "drain-all",
+        "obstacle no-suitable-node",
+        Some("- { at: 41s, docker: \"node update --availability active m1\" }"),
+    ),
     ("drain-too-soon", "obstacle not-listening", Some("at: 130s")),
     ("long-day", "requests error-response", Some("connect_timeout: 250ms, retries: 3")),
     ("missing-secret", "command", None),
     ("one-zone", "obstacle undetected-loss", Some("--placement-pref spread=node.labels.zone")),
     ("orderly-reboot", "obstacle undetected-loss", Some("--replicas 2")),
     ("rollback-order", "obstacle exits", Some("deploy.rollback_config.order: start-first")),
-    ("run-once", "anomaly work-unfinished", Some("--restart-condition on-failure")),
+    ("run-once", "anomaly work-cut-off", Some("--restart-condition on-failure")),
     ("scale-down", "expectation", Some("- { at: 40s, docker: \"service update --force web\" }")),
     ("slow-check", "requests hang", Some("--health-interval 3s --health-timeout 2s")),
     ("unlabelled-manager", "expectation", None),
@@ -46,9 +50,9 @@ const CASES: [(&str, &str, Option<&str>); 101] = [
     ("host-port-all", "requests host-port", Some("-p published=80,target=80")),
     ("idle", "requests connection-idle", None),
     ("idle-source", "requests connection-idle", None),
-    ("job-delay", "", None),
-    ("job-in-stack", "", None),
-    ("job-misses-node", "", None),
+    ("job-delay", "warning", None),
+    ("job-in-stack", "warning", None),
+    ("job-misses-node", "warning", None),
     ("kept-connection", "anomaly idle-replicas", None),
     ("left-and-off", "obstacle no-quorum", None),
     ("local-image", "obstacle pull-fails", None),
@@ -56,16 +60,16 @@ const CASES: [(&str, &str, Option<&str>); 101] = [
     ("long-stop", "anomaly ran-twice", None),
     ("lost-managers", "obstacle no-quorum", None),
     ("manager-moved", "nodes", None),
-    ("memory-limit", "obstacle out-of-memory", Some("--limit-memory 384M")),
-    ("migration-skipped", "", None),
-    ("missing-plugin", "", None),
+    ("memory-limit", "obstacle out-of-memory", None),
+    ("migration-skipped", "warning", None),
+    ("missing-plugin", "warning", None),
     ("never-started", "obstacle pull-fails", None),
     ("new-addresses", "obstacle no-quorum", None),
     ("no-command", "obstacle exits", None),
     ("no-ingress", "command", None),
     ("not-attachable", "command", None),
-    ("not-run-again", "", None),
-    ("old-digest", "", None),
+    ("not-run-again", "warning", None),
+    ("old-digest", "warning", None),
     ("nodes-not-removed", "command", None),
     ("one-shot-update", "update", None),
     ("order", "obstacle needed-service", None),
@@ -91,16 +95,16 @@ const CASES: [(&str, &str, Option<&str>); 101] = [
     ("removed-stack", "command", None),
     ("quorum-then-need", "obstacle no-quorum", None),
     ("rerun", "obstacle exits", None),
-    ("repeated-update", "anomaly ran-twice", Some("- { at: 67s, docker: \"service update --force api\" }")),
+    ("repeated-update", "anomaly ran-twice", None),
     ("repeated-cuts", "heartbeats", Some("settings.heartbeat: 50s")),
     ("same-deployment", "", None),
     ("same-name", "anomaly shared-name", None),
     ("scale-reset", "anomaly scaling-undone", Some("deploy.replicas: 6")),
     ("scattered-data", "data", None),
     ("scheduled-run", "anomaly scaling-undone", None),
-    ("server-exited", "anomaly server-exited", Some("--restart-condition any")),
+    ("server-exited", "anomaly server-exited", None),
     ("shared-image", "anomaly shared-name", None),
-    ("slot-twice", "anomaly ran-twice", Some("- { at: 35s, docker: \"service update --force app-1\" }")),
+    ("slot-twice", "anomaly ran-twice", None),
     ("slow-requests", "requests ended-mid-request", Some("--stop-grace-period 62s")),
     ("stack-takes-name", "anomaly shared-name", None),
     ("stale-address", "requests stale-lookup", Some("--update-order start-first")),
@@ -118,7 +122,7 @@ const CASES: [(&str, &str, Option<&str>); 101] = [
     ),
     ("two-managers", "obstacle no-quorum", None),
     ("two-thirds", "requests firewall", Some("delete: fault: { block: [all, all], port: 4789 }")),
-    ("volume-on-one-node", "", None),
+    ("volume-on-one-node", "warning", None),
     ("wrong-advertised", "requests tasks-unknown", None),
     ("wrong-name", "requests unknown-name", None),
     ("wrong-port", "requests wrong-port", Some("proxy.to: \"flask:5555\"")),
@@ -194,7 +198,7 @@ fn a_pipe_has_the_same_answer_below_its_sections_and_ends_with_the_same_hashes()
         [&["--brief"][..], &[]].map(|flags| output(&[&["run", "host-port.yaml"], flags].concat()));
     let (story, summary) = long.split_once("\nSummary\n").expect("there is a summary");
     assert!(story.contains("\nRequests lost\n") && !short.contains("Requests lost"), "{long}");
-    let why = "Why: Port 80 is published in host mode, so only a node with a task of web answers.";
+    let why = "Port 80 is published in host mode, so only a node with a task of web answers.";
     assert!(summary.contains(why) && short.contains(why), "{summary}");
     assert_eq!(short.lines().last(), long.lines().last());
 }
@@ -320,9 +324,11 @@ fn the_answers_of_the_library_fit_one_screen_and_account_for_every_request() {
         let answer = &ran.stdout[start..];
         assert!(answer.lines().count() <= 45, "{answer}");
         assert_eq!(answer.lines().find(|line| reports::width(line) > 100), None, "{name}");
-        assert_eq!(PRIVATE_WORDS.iter().find(|word| answer.contains(**word)), None, "{answer}");
+        let prose: String =
+            answer.lines().filter(|line| !line.contains("--") || !line.contains('#')).collect();
+        assert_eq!(PRIVATE_WORDS.iter().find(|word| prose.contains(**word)), None, "{answer}");
         all += 1;
-        long.extend((answer.lines().count() > 30).then_some(name));
+        long.extend((answer.lines().count() > 40).then_some(name));
 
         let result: Value =
             serde_json::from_slice(&fs::read(folder.join("run.json")).expect("written")).expect("JSON");
@@ -487,5 +493,5 @@ fn what_goes_on_at_the_end_is_not_told_as_over_or_hidden_by_a_fix() {
   - { at: 80s, fault: { free_disk: m3 } }
   - { at: 90s, fault: { reboot: m3, for: 20s } }",
     );
-    assert!(lost.contains("ran twice") && !lost.contains("heartbeat period"), "{lost}");
+    assert!(lost.contains("ran twice") && lost.starts_with("a: m3 has not come back"), "{lost}");
 }

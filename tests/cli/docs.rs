@@ -41,15 +41,15 @@ fn the_readme_shows_real_output() {
 
 #[test]
 fn each_guide_opens_with_a_command_and_its_output() {
+    let mut guides = Vec::new();
     // These two have the tests of their languages.
     for page in pages("docs/guides").filter(|page| !page.ends_with("rust.md") && !page.ends_with("python.md"))
     {
         let text = read(&page);
         assert!(text.split("```").nth(1).is_some_and(|block| block.starts_with("text\n$ ")), "{page}");
-        if page != CONTROLLERS {
-            follow(&page);
-        }
+        guides.extend((page != CONTROLLERS).then_some(page));
     }
+    follow_all(guides);
 }
 
 #[test]
@@ -62,7 +62,7 @@ fn the_other_pages_show_real_output() {
     let parts =
         files(&root().join("docs")).into_iter().filter(|name| !name.contains('.') && name != "guides");
     let all = parts.flat_map(|part| pages(&format!("docs/{part}"))).chain(pages("docs"));
-    assert!(all.map(|page| follow(&page).1).sum::<usize>() > 15);
+    assert!(follow_all(all).1 > 15);
 }
 
 /// `UPDATE_EXPECT=1` rewrites the page.
@@ -105,6 +105,21 @@ fn pages(folder: &str) -> impl Iterator<Item = String> + use<> {
 
 /// Follows a page in an empty folder, and returns that folder and the number of commands that it has run.
 fn follow(page: &str) -> (PathBuf, usize) {
+    follow_all([page.to_owned()])
+}
+
+/// Follows some pages, and reports all outputs that differ at once. Returns the last folder, and the number of all commands.
+fn follow_all(pages: impl IntoIterator<Item = String>) -> (PathBuf, usize) {
+    let (mut last, mut commands, mut wrong) = (PathBuf::new(), 0, Vec::new());
+    for page in pages {
+        let (folder, count) = compare(&page, &mut wrong);
+        (last, commands) = (folder, commands + count);
+    }
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    (last, commands)
+}
+
+fn compare(page: &str, wrong: &mut Vec<String>) -> (PathBuf, usize) {
     let folder = folder(&page.replace(['/', '.'], "-"));
     let (mut file, mut commands) = (PathBuf::new(), 0);
     for block in read(page).split("```").skip(1).step_by(2) {
@@ -127,7 +142,9 @@ fn follow(page: &str) -> (PathBuf, usize) {
                 assert_eq!(outputs.matches(SEPARATOR).count(), steps.len(), "{page}: {outputs}");
                 for (step, output) in steps.iter().zip(outputs.split(SEPARATOR)) {
                     let is_real = matches(&step[1..], &output.lines().map(str::trim_end).collect::<Vec<_>>());
-                    assert!(is_real, "{page} shows\n$ {}\nbut the output is\n{output}", step.join("\n"));
+                    wrong.extend((!is_real).then(|| {
+                        format!("{page} shows\n$ {}\nbut the output is\n{output}", step.join("\n"))
+                    }));
                 }
                 commands += steps.len();
             }

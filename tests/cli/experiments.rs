@@ -29,7 +29,7 @@ fn unwrapped(text: &str) -> String {
 fn the_range_is_that_of_runs_with_the_other_seeds() {
     let ran = as_typed::run(&cases(), &["run", "one-zone.yaml", "--no-advice", "--format", "json"]);
     let result: Value = serde_json::from_str(&ran.stdout).expect("it is JSON");
-    let (seed, draws) = (result["seed"].to_string().trim_matches('"').parse::<u64>().expect("a seed"), 20);
+    let (seed, draws) = (result["scenario"]["seed"].as_u64().expect("a seed"), 20);
     assert_eq!(result["ties"]["draws"], draws);
 
     let (mut failed, mut downtimes) = (Vec::new(), Vec::new());

@@ -117,7 +117,7 @@ fn story_and_tracks_lose_requests_in_the_same_seconds() {
 }
 
 #[test]
-fn a_leader_that_is_cut_off_from_one_worker_still_leads() {
+fn a_leader_that_is_cut_off_leads_until_it_steps_down() {
     let of = |other: &str| {
         let text = format!(
             "cluster: {{ managers: 3, workers: 1 }}\ntimeline: [{{ at: 5s, fault: {{ cut: [manager-1, {other}] }} }}]\nuntil: 6s"
@@ -128,7 +128,7 @@ fn a_leader_that_is_cut_off_from_one_worker_still_leads() {
     };
     let ((partly, leads), (wholly, still_leads)) = (of("worker-1"), of("all"));
     assert!(partly.contains("manager-1 is cut off from worker-1.") && leads, "{partly}");
-    assert!(wholly.contains("manager-1 is cut off.") && !still_leads, "{wholly}");
+    assert!(wholly.trim_end().ends_with("manager-1 is cut off.") && still_leads, "{wholly}");
 }
 
 /// The headlines of a service with two replicas, one on each worker, that is updated at 10 s.

@@ -58,7 +58,7 @@ fn a_burst_and_retries_cause_a_storm_also_beside_a_harmless_crash() {
         assert_eq!(causes(&stormy), [format!("{burst}, amplified by a retry storm")]);
         assert_eq!(causes(&calm), [burst]);
         assert_eq!(stormy["incidents"][0]["experiment"]["failed_without_retries"], total(&calm, "failed"));
-        assert!(stormy["avoidable_losses"].to_string().contains("no retries by the clients"));
+        assert_eq!(stormy["avoidable_losses"][0]["with"], "--replicas 4 for web");
     }
 }
 
@@ -102,8 +102,12 @@ fn slowness_has_a_proven_cause_although_nothing_fails() {
 #[test]
 fn advice_against_late_answers_keeps_its_promise() {
     let advice = &result("promise", &case("slow-but-answered"), &[])["incidents"][0]["advice"];
-    assert_eq!(advice["with"], "--replicas 8");
-    let applied = result("promise", &case("slow-but-answered"), &["--set", "replicas=8", "--no-advice"]);
+    assert_eq!(
+        advice["with"],
+        "--replicas 8 and a load balancer that sends to all nodes and checks them every 2 s for web"
+    );
+    let balanced = case("slow-but-answered").replace("through: [m1]", "through: all, check: { every: 2s }");
+    let applied = result("promise", &balanced, &["--set", "replicas=8", "--no-advice"]);
     assert_eq!(advice["requests"], total(&applied, "late") + total(&applied, "failed"));
 }
 

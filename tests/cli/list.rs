@@ -46,7 +46,7 @@ fn words_are_searched_in_names_topics_and_descriptions() {
     assert!(run(&folder, &["list", "update"]).stdout.starts_with("Rolling updates"));
     let none = run(&folder, &["list", "nomad"]);
     assert_eq!((none.code, none.stdout.as_str()), (2, ""));
-    assert!(none.stderr.contains("no scenario of the library mentions `nomad`"), "{}", none.stderr);
+    assert!(none.stderr.contains("no built-in scenario mentions `nomad`"), "{}", none.stderr);
 }
 
 #[test]

@@ -47,6 +47,9 @@ impl Page {
         let number = self.question["number"].as_u64().expect("it is a number") + 1;
         self.question["number"] = number.into();
         let printed = self.ask("enter", client);
+        if let Some(entered) = self.lines().last_mut().filter(|_| printed["at"].is_string()) {
+            entered["at"] = printed["at"].clone();
+        }
         let answer = self.ask("live", client);
         match answer["changes"].as_array() {
             Some(changes) => changes.iter().for_each(|change| apply(change, &mut self.shown)),

@@ -5,9 +5,10 @@ use std::path::Path;
 use crate::common::with_advice::run;
 use crate::common::{folder, section};
 use expect_test::expect_file;
+use serde_json::Value;
 
 #[test]
-fn losses_have_their_causes_and_what_prevents_them() {
+fn losses_have_their_causes() {
     effort::check_files("tests/testdata/losses", ["yaml", "txt"], check_losses);
 }
 
@@ -38,15 +39,23 @@ fn failed_commands_and_requests_to_a_wrong_port_are_named_for_what_they_are() {
     assert_eq!(run(&folder, &["run", "wrong.yaml", "--format", "json"]).stderr, "");
 }
 
-/// The section of a run of this scenario.
+/// The section of a run of this scenario, and the fixes of its findings and incidents.
 fn losses(name: &str, scenario: &str) -> String {
     let file = folder(&format!("losses-of-{name}")).join(format!("{name}.yaml"));
     fs::write(&file, scenario).expect("the file can be written");
-    section("Requests lost", &file, run)
+    let ran =
+        run(file.parent().expect("it is in a folder"), &["run", &format!("{name}.yaml"), "--format", "json"]);
+    let result: Value = serde_json::from_str(&ran.stdout).expect("it is JSON");
+
+    let mut text = section("Requests lost", &file, run);
+    for (list, key) in [(&result["answer"]["findings"], "fixes"), (&result["incidents"], "repairs")] {
+        text.extend(list.as_array().expect("a list").iter().map(|item| format!("{}\n", item[key])));
+    }
+    text
 }
 
 #[test]
-fn advice_for_one_source_names_what_it_costs_the_others() {
+fn a_change_that_only_moves_losses_to_other_users_is_not_advised() {
     let scenario = r#"
 name: zones
 seed: 7
@@ -69,13 +78,13 @@ timeline:
   - { at: 60s, fault: { cut: [east, west], for: 60s } }
 until: 240s
 "#;
+
+    // Updating three tasks at a time saves the 65 requests of the east, and costs the west 61 more.
     let text = losses("zones", scenario);
-    let advice = "\"east-users\": avoidable with --update-parallelism 3: 0 instead of 65 failed, \
-                  but 142 instead of 81 requests of \"west-users\" failed";
-    assert!(text.contains(advice), "{text}");
     let followed =
         losses("zones", &scenario.replace("service update", "service update --update-parallelism 3"));
-    assert!(followed.contains(" 142 of ") && !followed.contains("east-users"), "{followed}");
+    assert!(text.contains(" 81 of ") && followed.contains(" 142 of "), "{text}{followed}");
+    assert!(!text.contains("--update-parallelism 3"), "{text}");
 }
 
 #[test]
@@ -150,7 +159,7 @@ fn a_retry_that_only_puts_failures_off_beyond_the_end_is_not_advised() {
                     - { at: 10s, traffic: { name: users, to: \"web:80\", through: all, rate: 5/s, for: 60s } }\n  \
                     - { at: 20s, fault: { crash: all } }\n";
     let section = losses("cut-off", scenario);
-    assert!(section.contains("25 of 25") && !section.contains("avoidable"), "{section}");
+    assert!(section.contains("25 of 25") && !section.contains("Tried"), "{section}");
     assert!(section.contains("1 more request failed in the last second of the run"), "{section}");
 }
 
@@ -163,7 +172,7 @@ fn a_program_that_must_run_once_gets_no_second_task() {
     for (name, is_advised) in [("web", true), ("scheduler", false)] {
         let text = losses(&format!("once-{name}"), &scenario.replace("NAME", name));
         assert!(text.contains("during the update"), "{text}");
-        assert_eq!([text.contains("--replicas 2"), text.contains("start-first")], [is_advised; 2], "{text}");
+        assert_eq!(text.contains("--replicas 2") || text.contains("start-first"), is_advised, "{text}");
     }
 }
 

@@ -91,7 +91,7 @@ fn other_pages_get_no_answer() {
         [format!("{host_header}Origin: http://example.com\r\n"), "Host: example.com\r\n".to_owned()];
     for headers in foreign {
         let (status, answer) = served.ask("POST /ask", &headers, r#"{"ask":"library"}"#);
-        assert_eq!((status, answer.as_str()), (403, "this address answers only the page of swarm-sim\n"));
+        assert_eq!((status, answer.as_str()), (403, "this address answers only the web UI of swarm-sim\n"));
     }
 }
 

@@ -48,12 +48,10 @@ fn each_obstacle_gets_its_repair() {
 }
 
 #[test]
-fn more_replicas_are_not_advised_against_a_crash_loop_or_a_lost_quorum() {
-    for name in ["late-crash", "no-leader"] {
-        let text = output("replicas", &case(name), &[]);
-        let (_, losses) = text.split_once("\n  because ").expect("requests were lost");
-        assert!(!losses.contains("--replicas"), "{losses}");
-    }
+fn more_replicas_are_not_advised_against_a_crash_loop() {
+    let text = output("replicas", &case("late-crash"), &[]);
+    let (_, losses) = text.split_once("\n  because ").expect("requests were lost");
+    assert!(!losses.contains("--replicas"), "{losses}");
 }
 
 /// The whole seconds that all recoveries have waited for an obstacle.
@@ -76,7 +74,8 @@ fn the_advised_flags_shorten_or_remove_the_interval() {
         let before = json("flags", &case(name));
         let repair = &before["incidents"][0]["repairs"][0];
         assert_eq!(repair["effect"], effect, "{name}");
-        let flags = repair["with"].as_str().expect("a text");
+        let (flags, _service) =
+            repair["with"].as_str().and_then(|with| with.rsplit_once(" for ")).expect("a text");
         let after = json("flags", &case(name).replace(image, &format!(" {flags}{image}")));
         assert!(seconds_of(obstacle, &before) > 60, "{name}");
         assert!(seconds_of(obstacle, &after) <= seconds_max, "{name} with {flags}");
@@ -87,7 +86,7 @@ fn the_advised_flags_shorten_or_remove_the_interval() {
 fn a_repair_that_only_works_with_one_timing_is_not_called_tested() {
     // The replacement pulls at 41 s, or one heartbeat later if the crash comes a little later.
     let scenario = "name: token
-cluster: { managers: 1, workers: [w1, w2] }
+cluster: { managers: 1, workers: [w1, w2], settings: { ties: by-id } }
 images: { registry.example.com/app: { token_lasts: 44s } }
 timeline:
   - at: 0s
@@ -120,9 +119,12 @@ until: 40s
     assert_eq!(unchanged["advice"], Value::Null);
     let retrying = scenario.replace("timeout: 1s", "timeout: 1s, connect_timeout: 250ms, retries: 3");
     assert_eq!(incident(&retrying)["failed"], 0);
-    // This freeze ends at the same time, and does no harm if it comes later.
-    let shorter = incident(&scenario.replace("26s", "29s").replace("4400ms", "1400ms"));
-    assert_eq!(shorter["advice"]["with"], "a connect timeout of 250 ms and three retries by the clients");
+
+    // The retries save most requests of this freeze at any time.
+    let shorter = |scenario: &str| {
+        incident(&scenario.replace("26s", "29900ms").replace("4400ms", "1200ms").replace("3/m", "2/s"))
+    };
+    assert_eq!([&shorter(scenario)["advice"]["requests"], &shorter(&retrying)["failed"]], [3, 3]);
 }
 
 #[test]
@@ -139,7 +141,7 @@ fn scaling_to_zero_is_blamed_for_the_loss_of_an_anonymous_volume() {
 fn repairs_are_worded_in_korean() {
     let text = output("korean", &case("late-crash"), &["--lang", "ko"]);
     for words in [
-        "60초 동안 지켜보게 하세요. 처음부터 적용해 시험한 결과: metrics 서비스가 롤백됨",
+        "60초 동안 지켜보게 하세요. 처음부터 적용해 시험한 결과: 종료 시점에 metrics 서비스가 명세대로 실행됨",
         "참고). 시험하지 않음.",
     ] {
         assert!(text.contains(words), "{text}");

@@ -79,8 +79,9 @@ fn mistakes_in_the_file_have_a_tried_repair() {
         let (_, text) =
             scenarios().into_iter().find(|(known, _)| *known == name).expect("the scenario exists");
         fs::write(folder.join("case.yaml"), text).expect("the file can be written");
-        let ran = with_advice::run(&folder, &["run", "case.yaml"]);
-        let is_advice = |line: &str| line.contains("avoidable with") && line.contains(repair);
-        assert!(ran.stdout.lines().any(is_advice), "{name}: {}", ran.stdout);
+        let ran = with_advice::run(&folder, &["run", "case.yaml", "--format", "json"]);
+        let result: Value = serde_json::from_str(&ran.stdout).expect("it is JSON");
+        let advised = result["avoidable_losses"].to_string();
+        assert!(advised.contains(repair), "{name}: {advised}");
     }
 }

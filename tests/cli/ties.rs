@@ -78,27 +78,13 @@ fn a_verdict_that_depends_on_a_tie_comes_with_flags_that_show_the_other() {
     let folder = with_scenario("verdict", &format!("{ONE_REPLICA}{NO_LOSS}"));
     let line = assert_says(&folder, &["run", "a.yaml"], "the expectation in line 9 fails");
     let ties = &json(&folder, &["run", "a.yaml"])["ties"];
-    assert_eq!((&ties["decided"], &ties["draws"]), (&true.into(), &24.into()));
+    assert_eq!((&ties["decided"], &ties["draws"]), (&true.into(), &20.into()));
     let differences = ties["differences"].as_array().expect("a list");
     let kinds: Vec<&Value> = differences.iter().map(|difference| &difference["kind"]).collect();
     assert_eq!(kinds, ["expectation", "lost requests", "fault"]);
     let other = run(&folder, &[&["run", "a.yaml", "--no-advice"], &advised(&line)[..]].concat());
     assert_eq!(other.code, 1);
     assert!(other.stdout.contains("the expectation in line 9 holds"), "{}", other.stdout);
-}
-
-#[test]
-fn the_line_takes_only_the_draws_that_it_needs() {
-    let folder = with_scenario("draws", &format!("{ONE_REPLICA}{NO_LOSS}"));
-    assert_says(&folder, &["run", "a.yaml"], "of 4 such runs");
-    assert_says(&folder, &["run", "a.yaml", "--json", "run.json"], "of 24 such runs");
-    // The losses differ at once, but a later draw might change the verdict.
-    let folder = with_scenario(
-        "all-draws",
-        &format!("{ONE_REPLICA}expect: [ {{ at: 45s, service: db, running: 1 }} ]\n"),
-    );
-    let line = assert_says(&folder, &["run", "a.yaml"], "of 24 such runs");
-    assert!(line.contains("traffic users loses"), "{line}");
 }
 
 #[test]

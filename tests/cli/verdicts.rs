@@ -239,8 +239,12 @@ fn advice_names_the_image_keys_that_repeat_its_trial() {
             with_scenario(&format!("{name}-followed"), name, &[("server:", &image), ("-p", flags)]);
         printed(&followed, "sweep s.yaml --seeds 0..1");
         let failed = number(&figures(&followed)[0]["requests_failed_total{traffic=users}"]);
-        let promise = format!("(image keys `{}`): {failed} instead of {before} failed", keys.join("`, `"));
-        assert_says(&printed(&with_scenario(name, name, &[]), "run s.yaml"), &[&promise]);
+
+        let result = printed(&with_scenario(name, name, &[]), "run s.yaml --format json");
+        let result: Value = serde_json::from_str(&result).expect("it is JSON");
+        let advice = &result["avoidable_losses"][0];
+        assert_says(&advice["with"].to_string(), &[&format!("(image keys `{}`)", keys.join("`, `"))]);
+        assert_eq!((number(&advice["lost"]), &advice["instead_of"]), (failed, &before.into()), "{name}");
     }
 }
 

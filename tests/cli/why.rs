@@ -269,16 +269,16 @@ fn failed_requests_name_their_backend_and_how_long_it_was_one() {
 
 #[test]
 fn a_source_tells_all_that_was_lost_like_that_and_when_it_was_sent() {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/testdata/why/crash.yaml");
-    let ran = run(&folder("why-crash"), &["why", file.to_str().expect("the path is text"), "users"]);
+    let cases = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/testdata/why");
+    let ran = run(&cases, &["why", "crash.yaml", "users"]);
     let (summary, _) = ran.stdout.split_once("\nWhat happened\n").expect("there is a history");
     expect_file!["../testdata/why/crash.txt"].assert_eq(summary);
 }
 
 #[test]
 fn a_source_that_loses_requests_again_and_again_tells_the_last_times_and_how_many_it_leaves_out() {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/testdata/why/many.yaml");
-    let ran = run(&folder("why-many"), &["why", file.to_str().expect("the path is text"), "users"]);
+    let cases = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/testdata/why");
+    let ran = run(&cases, &["why", "many.yaml", "users"]);
     let (summary, _) = ran.stdout.split_once("\nRequests lost\n").expect("requests are lost");
     expect_file!["../testdata/why/many.txt"].assert_eq(summary);
 }

@@ -50,7 +50,7 @@ explain:
   - The services of a stack share an overlay network, on which they find each other by their short names.
 goal:
   say: Make the stack shop consist of two services. web runs three replicas of nginx, and answers on port 8080. api runs two
-    of httpd. web must be able to call api by that name.
+    of httpd. Give the images no tag. web must be able to call api by that name.
   test:
     - { at: 20s, traffic: { name: users, to: "shop_web:8080", through: all, rate: 6/s, for: 5s } }
     - { at: 20s, traffic: { name: calls, to: "api:80", from: shop_web, rate: 2/s, for: 5s } }

@@ -71,7 +71,7 @@ level-you-forget = You restart, and forget
     .hints =
         Right after a restart, your function sees no containers. Does that mean that there are none?
         Order nothing while a node has not reported yet. But a dead node never will, so you cannot wait for ever.
-        If `memory.startedAt` is missing, set it to `now`. Wait for a node without a report until { $silence } seconds after that, and then give it up. If your names come from a counter in `memory`, make them from `now` instead.
+        If `memory.startedAt` is missing, set it to `now`. Wait for a node without a report until { $silence } seconds after that, and then give it up. Names from a counter in `memory` repeat after a restart, so that you can mistake an old container for a new one. Names made from `now` do not.
     .afterwards =
         "I have not heard" is not the same as "there is nothing". A Kubernetes controller waits for its caches to sync before it does any work.
         A new Swarm leader marks all nodes as Unknown, and gives them twice the usual time to report. Its orders survive in the Raft log.
@@ -197,7 +197,7 @@ level-column-level = level
 level-not-tested = not tested
 level-no-runner = no runner for .{ $extension }
 level-needs-runner = These files are programs, and were not run. Name a runner for each extension, as in `--runner py=python3`. It executes the students' code with your permissions, so use a sandbox.
-level-class = { $passed } of { $count } programs pass their level, with { $cases } cases each.
+level-class = { $passed } of { $count } programs pass their level, with { $cases } cases of each level up to it.
 
 # On the page.
 level-page-from-missions = Or write a reconciler yourself, in seven levels

@@ -70,7 +70,7 @@ level-you-forget = 재시작하면 잊는다
     .hints =
         재시작 직후 함수에는 컨테이너가 하나도 보이지 않습니다. 정말 하나도 없다는 뜻일까요?
         아직 보고하지 않은 노드가 있으면 아무것도 지시하지 마세요. 다만 죽은 노드는 끝내 보고하지 않으므로 영원히 기다릴 수는 없습니다.
-        `memory.startedAt`이 없으면 `now`로 정하세요. 보고가 없는 노드는 그때부터 { $silence }초까지만 기다리고 포기하세요. 이름을 `memory`의 카운터로 만들었다면 `now`로 만드세요.
+        `memory.startedAt`이 없으면 `now`로 정하세요. 보고가 없는 노드는 그때부터 { $silence }초까지만 기다리고 포기하세요. `memory`의 카운터로 만든 이름은 재시작 뒤 반복되어 예전 컨테이너를 새것으로 착각할 수 있습니다. `now`로 만든 이름은 그렇지 않습니다.
     .afterwards =
         "듣지 못했다"와 "아무것도 없다"는 다릅니다. Kubernetes 컨트롤러는 캐시가 동기화될 때까지 일을 시작하지 않습니다.
         Swarm의 새 리더는 모든 노드를 Unknown으로 표시하고, 보고할 시간을 평소의 두 배로 줍니다. 지시는 Raft 로그에 남아 있습니다.
@@ -183,7 +183,7 @@ level-column-level = 레벨
 level-not-tested = 테스트 안 함
 level-no-runner = .{ $extension } 실행기 없음
 level-needs-runner = 이 파일들은 프로그램이므로 실행하지 않았습니다. `--runner py=python3`처럼 확장자마다 실행기를 지정하세요. 학생의 코드가 여러분의 권한으로 실행되므로 샌드박스를 쓰세요.
-level-class = 프로그램 { $count }개 중 { $passed }개가 레벨을 통과했습니다. 각각 { $cases }개 케이스로 테스트했습니다.
+level-class = 프로그램 { $count }개 중 { $passed }개가 레벨을 통과했습니다. 그 레벨까지 레벨마다 { $cases }개 케이스로 테스트했습니다.
 
 level-page-from-missions = 또는 일곱 레벨에 걸쳐 리컨사일러를 직접 작성하기
 level-page-passed = 통과

@@ -25,7 +25,6 @@ use crate::Run;
 use crate::analysis::lifetimes::Lifetimes;
 use crate::analysis::mounts::WritableMount;
 use crate::analysis::profile::Statement;
-use crate::analysis::remedy::HarmMeasure;
 use crate::analysis::roles::Roles;
 
 /// All equal cases of one kind of harm to one service.
@@ -116,18 +115,6 @@ impl Anomaly {
             AnomalyKind::Failed(_) | AnomalyKind::Exited(_) | AnomalyKind::WaitingClient { .. } => true,
             AnomalyKind::SharedName(shared) => shared.hidden.is_some(),
             AnomalyKind::UndoneScaling(_) | AnomalyKind::Idle(_) => false,
-        }
-    }
-
-    /// The measures that count it in any run.
-    #[must_use]
-    pub fn measures(&self) -> Vec<HarmMeasure> {
-        let has_run_twice = matches!(self.kind, AnomalyKind::RanTwice(_));
-        match (has_run_twice, self.is_lasting, self.is_problem()) {
-            (true, true, _) => vec![HarmMeasure::Unrecovered, HarmMeasure::RanTwice],
-            (true, false, _) => vec![HarmMeasure::RanTwice],
-            (false, _, true) => vec![HarmMeasure::Anomaly(self.kind.name())],
-            (false, _, false) => vec![HarmMeasure::MinorAnomaly(self.kind.name())],
         }
     }
 

@@ -19,9 +19,9 @@ use sim_core::metrics::obstacles::Recovery;
 use sim_core::model::command::{DockerCommand, StackCommand};
 use sim_core::model::{CommandId, Explanation, NodeId, NodeState, ServiceId, ServiceMode};
 
-pub use self::commands::only_reads;
 pub use self::claims::{Claim, ClaimSubject};
 pub(crate) use self::commands::CommandRun;
+pub use self::commands::only_reads;
 pub(crate) use self::events::{EventKind, KeyEvent};
 pub(crate) use self::expectations::Spread;
 pub(crate) use self::findings::{Finding, RootCause, WarningTopic};

@@ -3,6 +3,7 @@ use std::ops::Range;
 
 use sim_core::kernel::SimTime;
 
+use crate::analysis::anomalies::{Anomaly, AnomalyKind};
 use crate::analysis::fix::FixStep;
 use crate::analysis::profile::Withheld;
 use crate::analysis::repairs::{ManualRepair, RepairSubject};
@@ -40,7 +41,7 @@ pub struct TriedFix {
     pub drawbacks: Vec<Figure>,
     /// The key of the message that says what no run shows, such as the price of the change.
     pub caveat: Option<&'static str>,
-    /// The number of further seeds with which it was tried.
+    /// The number of further runs in which it was tried, each with another seed and with its faults a little later.
     pub other_seeds: usize,
     /// True if it changes the clients, which an operator often cannot.
     pub is_for_clients: bool,
@@ -48,6 +49,8 @@ pub struct TriedFix {
     pub resolves: bool,
     /// True if it takes effect before the harm begins, so that its runs do not show whether it also ends the harm.
     pub is_prevention: bool,
+    /// The sentences of the table of repairs that it takes the place of.
+    pub replaces: Vec<ManualRepair>,
 }
 
 /// A sentence of the table of repairs.
@@ -113,7 +116,7 @@ pub struct Figure {
     pub before: u64,
     /// The amount with the change, and the seed of the run.
     pub after: u64,
-    /// The greatest amount with the change and any seed that was tried.
+    /// The greatest amount with the change in any of its runs.
     pub worst: u64,
     /// True if `before` includes harm of other findings.
     pub has_other_harm: bool,
@@ -146,6 +149,18 @@ pub struct Aim {
 }
 
 impl HarmMeasure {
+    /// The measures that count an anomaly in any run.
+    #[must_use]
+    pub fn of_anomaly(anomaly: &Anomaly) -> Vec<HarmMeasure> {
+        let has_run_twice = matches!(anomaly.kind, AnomalyKind::RanTwice(_));
+        match (has_run_twice, anomaly.is_lasting, anomaly.is_problem()) {
+            (true, true, _) => vec![HarmMeasure::Unrecovered, HarmMeasure::RanTwice],
+            (true, false, _) => vec![HarmMeasure::RanTwice],
+            (false, _, true) => vec![HarmMeasure::Anomaly(anomaly.kind.name())],
+            (false, _, false) => vec![HarmMeasure::MinorAnomaly(anomaly.kind.name())],
+        }
+    }
+
     /// Its name in JSON.
     #[must_use]
     pub fn name(self) -> &'static str {

@@ -79,6 +79,18 @@ impl ReasonShare {
         matches!(self.kind(), StaleNode | ConnectionExpired | FlowExpired | NodeDown | EngineStopped)
     }
 
+    /// True if the requests would also fail while all tasks serve.
+    pub(crate) fn is_misconfiguration(&self) -> bool {
+        use RequestReasonKind::{
+            AmbiguousName, Firewall, NoSharedNetwork, OtherProtocol, PortNotPublished, UnknownName, WrongPort,
+        };
+        if let RequestReason::Proxy { problem, .. } = self.reason() {
+            return *problem != ProxyProblem::NoTask;
+        }
+        [PortNotPublished, OtherProtocol, WrongPort, UnknownName, NoSharedNetwork, AmbiguousName, Firewall]
+            .contains(&self.kind())
+    }
+
     /// The router, label or name about which a proxy has last complained with this problem.
     pub(crate) fn proxy_notice<'a>(
         &self,

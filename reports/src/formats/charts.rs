@@ -7,6 +7,7 @@ mod costs;
 mod frame;
 mod harm;
 mod latency;
+mod layout;
 mod markers;
 mod nodes;
 mod panel;
@@ -21,6 +22,7 @@ use sim_core::Recording;
 pub use self::costs::{CostChart, CostCurve, CostPanel};
 pub use self::harm::{ErrorBudget, HARM_CHART, harm_chart};
 use crate::ScenarioInfo;
+use crate::formats::document::Svg;
 use crate::wording::locale::Locale;
 
 /// All charts, in the order in which reports write them.
@@ -34,19 +36,19 @@ pub struct ChartKind {
     /// Its description, in one sentence.
     pub meaning: &'static str,
     /// Its SVG, if there is something to draw.
-    draw: fn(&Recording, &ScenarioInfo, Locale) -> Option<String>,
+    draw: fn(&Recording, &ScenarioInfo, Locale) -> Option<Svg>,
 }
 
 impl ChartKind {
     /// The chart of a run as SVG; none if it would be empty. Those of latency and nodes need [`Recording::series`].
     #[must_use]
     pub fn draw(&self, recording: &Recording, scenario: &ScenarioInfo) -> Option<String> {
-        self.draw_in(recording, scenario, Locale::ENGLISH)
+        Some(self.draw_in(recording, scenario, Locale::ENGLISH)?.wide)
     }
 
-    /// Like [`draw`](Self::draw), in a language.
+    /// Like [`draw`](Self::draw), in a language, and in each layout that it has.
     #[must_use]
-    pub fn draw_in(&self, recording: &Recording, scenario: &ScenarioInfo, locale: Locale) -> Option<String> {
+    pub fn draw_in(&self, recording: &Recording, scenario: &ScenarioInfo, locale: Locale) -> Option<Svg> {
         (self.draw)(recording, scenario, locale)
     }
 

@@ -19,6 +19,15 @@ use crate::wording::text::{Text, Tone};
 /// The longest line of a document whose reader has not said otherwise.
 pub const WIDTH: usize = 100;
 
+/// The `svg` elements of a chart that this program has drawn. Their texts are escaped.
+#[derive(Clone, Debug)]
+pub struct Svg {
+    /// For files, paper and desktops.
+    pub wide: String,
+    /// For phones. Without it, the wide one scrolls sideways.
+    pub narrow: Option<String>,
+}
+
 /// An answer with a name.
 pub struct Document {
     /// What it is about, by which a CI job finds its earlier comment: `plan: shop`. For a run, its scenario.
@@ -160,8 +169,8 @@ pub enum Block {
     Chart {
         /// What it shows, in one sentence.
         meaning: String,
-        /// An `svg` element that this program has drawn. Its texts are escaped.
-        svg: String,
+        /// The drawing.
+        svg: Svg,
     },
     /// What only a terminal shows, such as a chart made of characters.
     TerminalOnly(Text),

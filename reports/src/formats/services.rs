@@ -45,7 +45,7 @@ pub(crate) fn services_table(rows: &[&ServiceRow], locale: Locale) -> Table {
     table
 }
 
-/// The lowest availability, the longest outage, and the longest time to heal. `services` begins with
+/// The lowest availability, the longest downtime, and the longest time to heal. `services` begins with
 /// the least available.
 pub(crate) fn key_figures(services: &[&ServiceRow], locale: Locale) -> Vec<Figure> {
     let figure = |column: &str, row: &ServiceRow, value| Figure {
@@ -57,16 +57,11 @@ pub(crate) fn key_figures(services: &[&ServiceRow], locale: Locale) -> Vec<Figur
     if let Some(row) = services.iter().find(|row| row.impact.availability().is_some()) {
         figures.push(figure("column-availability", row, row.availability_cell(locale)));
     }
-    // Users can be without a service whose own replicas never stop, so their outage comes first.
-    let for_users =
-        services.iter().filter(|row| !row.user_outage.is_zero()).max_by_key(|row| row.user_outage);
     let down = services
         .iter()
         .filter(|row| !row.impact.downtime().is_zero())
         .max_by_key(|row| row.impact.downtime());
-    if let Some(row) = for_users {
-        figures.push(figure("column-user-outage", row, (Tone::Bad, tenths(row.user_outage, locale))));
-    } else if let Some(row) = down {
+    if let Some(row) = down {
         figures.push(figure("column-downtime", row, (Tone::Bad, tenths(row.impact.downtime(), locale))));
     }
     let healing =

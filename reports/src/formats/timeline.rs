@@ -128,7 +128,7 @@ impl Scale {
                 if used <= column && column + width(&label) <= self.columns as usize {
                     axis += &format!("{}{label} ", " ".repeat(column - used));
                 }
-                tick = tick + self.step;
+                tick += self.step;
             }
         }
         axis.trim_end().to_owned()

@@ -44,9 +44,12 @@ fn verdict(run: &Run<'_>, findings: Option<(Tone, String)>, locale: Locale) -> V
     let count = |verdict| run.expectations.iter().filter(|result| result.verdict == verdict).count();
     let passed = count(ExpectationStatus::Passed);
     let skipped = count(ExpectationStatus::NotReached);
+    // A run can pass its checks although users have suffered, and should not look like good news then.
+    let has_harm = run.recording.impact().iter().any(|service| service.requests().harmed() > 0);
+    let good = if has_harm { Tone::Plain } else { Tone::Good };
     let (tone, word) = match (run.passed(), run.expectations.is_empty() || run.notes.is_exploration) {
-        (true, true) => (Tone::Good, say!(locale, "report-done")),
-        (true, false) => (Tone::Good, say!(locale, "report-passed")),
+        (true, true) => (good, say!(locale, "report-done")),
+        (true, false) => (good, say!(locale, "report-passed")),
         (false, _) => (Tone::Bad, say!(locale, "report-failed")),
     };
     let mut text = say!(locale, "report-ended", at = locale.time(run.recording.ended));

@@ -19,9 +19,9 @@ use sim_core::model::{HostId, ObjectId, Setup, ZoneId};
 use sim_core::record::Keep;
 use stacks::{Client, FileError};
 
+use self::effects::KeptState;
 pub use self::effects::PlayedScript;
 pub(crate) use self::oversight::AppliedAction;
-use self::effects::KeptState;
 use self::oversight::{ActionLog, Rules};
 use super::action::{Action, Performed, Workbench};
 use super::draft::Progress;
@@ -47,18 +47,20 @@ pub(crate) struct Player {
     pub(crate) places: Vec<(usize, usize)>,
     /// For each exchange, the indices of the entries that it has added to the timeline of the cluster.
     pub(crate) entries: Vec<Range<usize>>,
-/// For each script, whether it has done more than to look.
-has_acted: Vec<bool>, }
+    /// For each script, whether it has done more than to look.
+    has_acted: Vec<bool>,
+}
 
 #[derive(Clone)]
 struct PlayerWorkbench {
     cluster: Cluster,
     wording: Wording,
     log: ActionLog,
-/// When a later script interrupts the one that runs. No time passes beyond that.
-cutoff: Option<SimTime>,
-/// True if a statement has wanted to wait for longer.
-is_cut_off: bool, }
+    /// When a later script interrupts the one that runs. No time passes beyond that.
+    cutoff: Option<SimTime>,
+    /// True if a statement has wanted to wait for longer.
+    is_cut_off: bool,
+}
 
 /// What the answers of `why` depend on, beside the cluster.
 #[derive(Clone, Default)]
@@ -113,11 +115,19 @@ impl Player {
         Player {
             base,
             source,
-            bench: PlayerWorkbench { cluster, wording, log: ActionLog::default(), cutoff: None, is_cut_off: false },
+            bench: PlayerWorkbench {
+                cluster,
+                wording,
+                log: ActionLog::default(),
+                cutoff: None,
+                is_cut_off: false,
+            },
             shell,
             exchanges: Vec::new(),
             places: Vec::new(),
-            entries: Vec::new(), has_acted: Vec::new(), }
+            entries: Vec::new(),
+            has_acted: Vec::new(),
+        }
     }
 
     pub(crate) fn cluster(&self) -> &Cluster {
@@ -174,11 +184,16 @@ impl Player {
             contents
         };
         let client = Client { files: &files, ..client.clone() };
-        
-// The earlier scripts were played without knowing of this one.
-let interrupt = interrupt_of(&script);
-if interrupt.is_some_and(|time| time < self.cluster().now()) { self.start_again(interrupt); }
-while let Err(missing) = self.try_to_play(self.source.scripts.len(), &script, &client, &mut report) { self.add_host(missing); self.start_again(interrupt); }
+
+        // The earlier scripts were played without knowing of this one.
+        let interrupt = interrupt_of(&script);
+        if interrupt.is_some_and(|time| time < self.cluster().now()) {
+            self.start_again(interrupt);
+        }
+        while let Err(missing) = self.try_to_play(self.source.scripts.len(), &script, &client, &mut report) {
+            self.add_host(missing);
+            self.start_again(interrupt);
+        }
         self.source.scripts.push(script);
         self.source.files.append(&mut read.borrow_mut());
     }
@@ -191,35 +206,57 @@ while let Err(missing) = self.try_to_play(self.source.scripts.len(), &script, &c
         on_progress: &mut dyn FnMut(Progress),
     ) -> Result<(), MissingHost> {
         let interrupting = text.strip_prefix(INTERRUPT);
-let (text, first_row) = (interrupting.unwrap_or(text), usize::from(interrupting.is_some()));
-if interrupting.is_some() { self.shell.ready = self.shell.ready.min(*at); }
+        let (text, first_row) = (interrupting.unwrap_or(text), usize::from(interrupting.is_some()));
+        if interrupting.is_some() {
+            self.shell.ready = self.shell.ready.min(*at);
+        }
 
-let (kept, entries_before) = (KeptState::of(&self.shell), self.timeline().len());
-self.bench.advance_to(*at); self.shell.begin_text();
+        let (kept, entries_before) = (KeptState::of(&self.shell), self.timeline().len());
+        let (variables, first_exchange) = (self.shell.scope.variables.clone(), self.exchanges.len());
+        self.bench.advance_to(*at);
+        self.shell.begin_text();
         if let Some(host) = on.filter(|host| self.base.hosts.get(*host).is_some()) {
             self.shell.move_to(host);
         }
         for (number, statement) in statements::split(text).into_iter().enumerate() {
-            let is_too_late = self.bench.is_cut_off || self.bench.cutoff.is_some_and(|cutoff| self.shell.ready > cutoff);
-if is_too_late || self.bench.wording.rules.is_interrupted() { break; }
+            let is_too_late =
+                self.bench.is_cut_off || self.bench.cutoff.is_some_and(|cutoff| self.shell.ready > cutoff);
+            if is_too_late || self.bench.wording.rules.is_interrupted() {
+                break;
+            }
             if number > 0 {
-                on_progress(Progress { began: *at, next_row: first_row + statement.row, now: self.cluster().now() });
+                on_progress(Progress {
+                    began: *at,
+                    next_row: first_row + statement.row,
+                    now: self.cluster().now(),
+                });
             }
             let first_entry = self.timeline().len();
             let mut exchange = self.shell.run(&statement, &mut self.bench, client)?;
-if self.bench.is_cut_off { exchange.exit = INTERRUPTED; exchange.output.push(Printed::Note("shell-interrupted-by-later", Vec::new())); }
-self.exchanges.push(exchange);
+            if self.bench.is_cut_off {
+                exchange.exit = INTERRUPTED;
+                exchange.output.push(Printed::Note("shell-interrupted-by-later", Vec::new()));
+            }
+            self.exchanges.push(exchange);
             self.entries.push(first_entry..self.timeline().len());
             self.places.push((index, first_row + statement.row));
-            if self.shell.has_ended { break; } }
+            if self.shell.has_ended {
+                break;
+            }
+        }
 
-self.has_acted.push(kept != KeptState::of(&self.shell) || self.has_changed_cluster(entries_before));
-Ok(())
+        // A loop that prints something has set its variable only on the way.
+        let is_silent = self.exchanges[first_exchange..].iter().all(|exchange| exchange.output.is_empty());
+        let has_assigned = is_silent && variables != self.shell.scope.variables;
+        self.has_acted.push(
+            has_assigned || kept != KeptState::of(&self.shell) || self.has_changed_cluster(entries_before),
+        );
+        Ok(())
     }
 
     /// Plays all scripts so far from the start, because hosts cannot be added to a cluster that runs, and time cannot be taken back.
-/// `next_interrupt` is that of a script which is about to follow them.
-fn start_again(&mut self, next_interrupt: Option<SimTime>) {
+    /// `next_interrupt` is that of a script which is about to follow them.
+    fn start_again(&mut self, next_interrupt: Option<SimTime>) {
         let source = self.source.clone();
         let files = |path: &str| match source.files.get(path) {
             Some(bytes) => Ok(bytes.clone()),
@@ -228,16 +265,25 @@ fn start_again(&mut self, next_interrupt: Option<SimTime>) {
         };
         let client =
             Client { folder: source.folder.clone(), variables: source.variables.clone(), files: &files };
-        let interrupts: Vec<(usize, SimTime)> = source.scripts.iter().enumerate().filter_map(|(index, script)| Some((index, interrupt_of(script)?))).collect();
+        let interrupts: Vec<(usize, SimTime)> = source
+            .scripts
+            .iter()
+            .enumerate()
+            .filter_map(|(index, script)| Some((index, interrupt_of(script)?)))
+            .collect();
 
-loop { *self = Player::at_start(self.base.clone(), source.clone(), self.bench.wording.clone());
+        loop {
+            *self = Player::at_start(self.base.clone(), source.clone(), self.bench.wording.clone());
             let played = source.scripts.iter().enumerate().try_for_each(|(index, script)| {
-let cutoff = interrupts.get(interrupts.partition_point(|(later, _)| *later <= index));
-(self.bench.cutoff, self.bench.is_cut_off) = (cutoff.map(|(_, time)| *time).or(next_interrupt), false);
-self.try_to_play(index, script, &client, &mut |_| ()) });
+                let cutoff = interrupts.get(interrupts.partition_point(|(later, _)| *later <= index));
+                (self.bench.cutoff, self.bench.is_cut_off) =
+                    (cutoff.map(|(_, time)| *time).or(next_interrupt), false);
+                self.try_to_play(index, script, &client, &mut |_| ())
+            });
 
-(self.bench.cutoff, self.bench.is_cut_off) = (None, false);
-match played { Ok(()) => return,
+            (self.bench.cutoff, self.bench.is_cut_off) = (None, false);
+            match played {
+                Ok(()) => return,
                 Err(missing) => self.add_host(missing),
             }
         }
@@ -287,7 +333,9 @@ match played { Ok(()) => return,
 }
 
 /// The time of a script, if it interrupts the earlier ones.
-fn interrupt_of((at, _, text): &Script) -> Option<SimTime> { text.starts_with(INTERRUPT).then_some(*at) }
+fn interrupt_of((at, _, text): &Script) -> Option<SimTime> {
+    text.starts_with(INTERRUPT).then_some(*at)
+}
 
 /// The name under which a replay remembers that a path exists, but has no contents that can be read.
 fn as_folder(path: &str) -> String {
@@ -314,8 +362,8 @@ impl Workbench for PlayerWorkbench {
 
     fn advance_to(&mut self, time: SimTime) {
         let end = self.cutoff.map_or(time, |cutoff| time.min(cutoff));
-self.is_cut_off |= end < time;
-self.wording.rules.advance(&mut self.cluster, end);
+        self.is_cut_off |= end < time;
+        self.wording.rules.advance(&mut self.cluster, end);
     }
 
     fn perform(&mut self, action: Action) -> Option<Performed> {

@@ -36,7 +36,9 @@ pub struct LiveRun<O> {
     start: Option<Cluster>,
     actions: Vec<AppliedAction>,
     /// If the scenario has known images: the number of service specs to which they were fitted.
-    fitted_to: Option<usize>, files: EmbeddedFiles, }
+    fitted_to: Option<usize>,
+    files: EmbeddedFiles,
+}
 
 impl<O: RunObserver + Clone + Default> LiveRun<O> {
     /// Plays the scripts of a scenario that was read from `text`. `why` answers in `locale`, or not at all if the past is
@@ -61,7 +63,10 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
             follower: None,
             series: None,
             start: None,
-            actions: Vec::new(), fitted_to, files: EmbeddedFiles::of_text(text), }
+            actions: Vec::new(),
+            fitted_to,
+            files: EmbeddedFiles::of_text(text),
+        }
     }
 
     /// Plays one more script, and returns its lines. `None` if the scenario has to be read again with it, because it is
@@ -76,7 +81,9 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
         for (name, value) in &self.read.parameters {
             script = script.replace(&format!("${{{name}}}"), value);
         }
-        self.files.before(client, |client| client.with_file_budget(|client| self.player.play((at, None, script), client)));
+        self.files.before(client, |client| {
+            client.with_file_budget(|client| self.player.play((at, None, script), client))
+        });
         if self.fitted_to.is_some_and(|count| count != service_spec_count(&self.player)) {
             return None;
         }
@@ -84,10 +91,12 @@ impl<O: RunObserver + Clone + Default> LiveRun<O> {
     }
 
     /// The last of the scripts that have this time.
-#[must_use]
-pub fn script_at(&self, time: SimTime) -> Option<PlayedScript> { self.player.script_at(time) }
+    #[must_use]
+    pub fn script_at(&self, time: SimTime) -> Option<PlayedScript> {
+        self.player.script_at(time)
+    }
 
-/// The scenario as it was read, without the scripts that were played since.
+    /// The scenario as it was read, without the scripts that were played since.
     #[must_use]
     pub fn as_read(&self) -> &Scenario {
         &self.read

@@ -32,7 +32,8 @@ impl Generator {
         hosts.join(", ")
     }
 
-    fn service(&mut self, name: &str, port: usize) -> String {
+    /// The command that creates a service, and the traffic of its users.
+    fn service(&mut self, name: &str, port: usize) -> (String, String) {
         let replicas = self.one_of(&[1, 1, 2, 3]);
         let options = self.one_of(&[
             "",
@@ -43,9 +44,13 @@ impl Generator {
             "--restart-delay 30s",
             "--health-cmd /check --health-interval 10s",
         ]);
-        format!(
-            "  - {{ at: 0s, docker: 'service create -d --name {name} --replicas {replicas} -p {port}:80 {options} app:1' }}\n  \
-             - {{ at: 20s, traffic: {{ name: to-{name}, to: '{name}:{port}', through: [m1], rate: 2/s, for: 130s }} }}\n"
+        (
+            format!(
+                "  - {{ at: 0s, docker: 'service create -d --name {name} --replicas {replicas} -p {port}:80 {options} app:1' }}\n"
+            ),
+            format!(
+                "  - {{ at: 20s, traffic: {{ name: to-{name}, to: '{name}:{port}', through: [m1], rate: 2/s, for: 130s }} }}\n"
+            ),
         )
     }
 
@@ -73,9 +78,9 @@ impl Generator {
             self.one_of(&[1, 3, 12]),
         );
         let services = &SERVICES[..=self.below(SERVICES.len())];
-        for (index, name) in services.iter().enumerate() {
-            text += &self.service(name, 80 + index);
-        }
+        let (commands, users): (String, String) =
+            services.iter().enumerate().map(|(index, name)| self.service(name, 80 + index)).unzip();
+        text.extend([commands, users]);
 
         // Users enter through m1, and each host is hit at most once.
         let mut hosts: Vec<String> = (2..=managers).map(|number| format!("m{number}")).collect();

@@ -184,6 +184,15 @@ fn closing_remarks_make_room_for_problems() {
 }
 
 #[test]
+fn a_preference_that_names_no_label_is_mentioned() {
+    let stack =
+        "services: { web: { image: nginx, deploy: { placement: { preferences: [spread: node.id] } } } }";
+    let folder = with_file("ignored-spread", "s.yml", stack);
+    let printed = run(&folder, &["audit", "s=s.yml", "--details"]).stdout.replace('\n', " ");
+    assert!(printed.contains("`spread: node.id`"), "{printed}");
+}
+
+#[test]
 fn a_mistake_in_the_settings_is_one_problem() {
     expect![[r#"
         problem: Broken already: Swarm ignores `tmpfs` of web: with `read_only`, it cannot write to these paths. Write `type: tmpfs` under `volumes`.

@@ -121,7 +121,7 @@ fn a_stack_file_has_its_known_images_and_its_cluster() {
 fn files_that_cannot_be_used_say_why() {
     assert_eq!(scenario::read("worker-failure").expect("the library has it").name, "worker-failure");
     let error = scenario::read("worker-failur").expect_err("there is no such file").to_string();
-    assert!(error.contains("the library has `worker-failure`"), "{error}");
+    assert!(error.contains("there is the built-in scenario `worker-failure`"), "{error}");
     let error = ClusterCases::around_text("services: { web: { imagee: nginx } }")
         .expect_err("docker refuses it")
         .to_string();

@@ -329,7 +329,7 @@ fn the_counterexample_of_a_function_passes_once_that_is_repaired() {
         alone
             .untested()
             .iter()
-            .any(|entry| entry.problem.contains("breaks the claim `at most ${12}` of a Rust test at"))
+            .any(|entry| entry.problem.contains("breaks the property `at most ${12}` of a Rust test at"))
     );
 }
 

@@ -5,6 +5,7 @@ use std::cmp::Reverse;
 
 use reports::analysis::data_notes::{data_notes, is_harm};
 use reports::analysis::remedy::Goal;
+use reports::analysis::repairs::ManualRepair;
 use scenarios::Scenario;
 use scenarios::profile::Profiles;
 use scenarios::runner::RunOutcome;
@@ -17,24 +18,10 @@ use crate::evidence::Evidence;
 use crate::repairs::repairs_for;
 use crate::rules::{RULES, Rule};
 use crate::setbacks::{Case, evidence};
-use crate::trial::Trial;
+use crate::trial::{Relevance, Step, Trial};
 
 /// The most setbacks and anomalies of one service from which rules take their values.
 const CASES_MAX: usize = 3;
-
-/// One rule, applied to one service and its clients.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Step {
-    /// Its index in [`RULES`].
-    pub(crate) rule: usize,
-    /// Which of the values of the rule it takes.
-    variant: usize,
-    pub(crate) service: String,
-    /// The index of the evidence of the service.
-    evidence: usize,
-    /// The sources whose requests it may save.
-    sources: Vec<TrafficId>,
-}
 
 /// The harmed services of a run, and what rules need to know about them.
 pub struct Candidates<'a> {
@@ -51,9 +38,16 @@ struct HarmedService {
     placement: Placement,
     /// Never empty.
     evidence: Vec<Evidence>,
-    /// The rows of the table of repairs for its recorded obstacles, each with the index of its evidence.
-    rows: Vec<(usize, &'static [Rule])>,
+    rows: Vec<Row>,
     requests: HarmedRequests,
+}
+
+/// The row of the table of repairs for a recorded obstacle.
+struct Row {
+    /// The index of the evidence about the obstacle.
+    evidence: usize,
+    rules: &'static [Rule],
+    manual: Option<ManualRepair>,
 }
 
 /// The requests that have failed at a service, or were not fast enough.
@@ -83,9 +77,13 @@ impl<'a> Candidates<'a> {
                 requests: requests.remove(goal.service.as_str()).unwrap_or_default(),
             };
             for case in cases.iter().filter(|case| case.service == goal.service).take(CASES_MAX) {
-                service.rows.extend(
-                    case.problems.iter().map(|problem| (service.evidence.len(), repairs_for(*problem).rules)),
-                );
+                for repairs in case.problems.iter().map(|problem| repairs_for(*problem)) {
+                    service.rows.push(Row {
+                        evidence: service.evidence.len(),
+                        rules: repairs.rules,
+                        manual: repairs.manual,
+                    });
+                }
                 service.evidence.push(case.evidence(outcome));
             }
             if service.evidence.is_empty() {
@@ -114,17 +112,17 @@ impl<'a> Candidates<'a> {
         let mut ranked = Vec::new();
         for service in &self.services {
             for step in service.single_steps() {
-                ranked.push((Reverse(service.relevance(&step)), vec![step]));
+                ranked.push((Reverse(step.relevance), vec![step]));
             }
 
             // The rules of one row may only help together.
-            for (evidence, row) in service.rows.iter().filter(|(_, row)| row.len() > 1) {
+            for Row { evidence, rules: row, .. } in service.rows.iter().filter(|row| row.rules.len() > 1) {
                 let mut steps = service.single_steps();
                 steps.retain(|step| {
                     (step.evidence, step.variant) == (*evidence, 0) && row.contains(&RULES[step.rule])
                 });
-                steps.retain(|step| Trial::new(self, std::slice::from_ref(step)).is_some());
-                ranked.extend((steps.len() > 1).then_some((Reverse(1), steps)));
+                steps.retain(|step| self.trial(std::slice::from_ref(step)).is_some());
+                ranked.extend((steps.len() > 1).then_some((Reverse(Relevance::Failure), steps)));
             }
         }
         ranked.sort_indirect_by_key(|(rank, _)| *rank);
@@ -135,12 +133,12 @@ impl<'a> Candidates<'a> {
     #[must_use]
     pub fn trials(&self) -> Vec<Trial> {
         let mut seen = SortedSet::new();
-        let trials = self.steps().into_iter().filter_map(|steps| Trial::new(self, &steps));
+        let trials = self.steps().into_iter().filter_map(|steps| self.trial(&steps));
         trials.filter(|trial| seen.insert(trial.with.clone())).collect()
     }
 
     /// An unedited draft for a service.
-    pub(crate) fn draft(&self, name: &str) -> Draft {
+    fn draft(&self, name: &str) -> Draft {
         let service = self.service(name);
         let draft = Draft::of_run(self.scenario.setup.clone(), name, service.specs.clone());
         let mut draft = draft.with_profile(self.profiles.get(name));
@@ -149,11 +147,29 @@ impl<'a> Candidates<'a> {
         draft
     }
 
-    /// Gives a draft the values for a step.
-    pub(crate) fn prepare(&self, step: &Step, draft: &mut Draft) {
-        draft.evidence.clone_from(&self.service(&step.service).evidence[step.evidence]);
-        draft.sources.clone_from(&step.sources);
-        draft.variant = step.variant;
+    /// The scenario with these steps. None if one of them does not apply, may be unsafe, or cannot be written into the files.
+    pub(crate) fn trial(&self, steps: &[Step]) -> Option<Trial> {
+        let service = self.service(&steps.first()?.service);
+        let mut draft = self.draft(&service.name);
+
+        let mut changes = Vec::new();
+        for step in steps {
+            draft.evidence.clone_from(&service.evidence[step.evidence]);
+            (draft.sources, draft.variant) = (step.sources.clone(), step.variant);
+            let change = RULES[step.rule].apply(&mut draft)?;
+            changes.push((draft.syntax_of(change.named_service().unwrap_or(&service.name)), change));
+        }
+        Trial::new(self.scenario, steps, draft, &changes)
+    }
+
+    /// The sentences of the rows of the table of repairs from which a trial has a rule.
+    pub(crate) fn repairs_replaced_by(&self, trial: &Trial) -> Vec<ManualRepair> {
+        let rows = self
+            .service(&trial.service)
+            .rows
+            .iter()
+            .filter(|row| trial.rules().any(|rule| row.rules.contains(rule)));
+        rows.filter_map(|row| row.manual).collect()
     }
 
     fn service(&self, name: &str) -> &HarmedService {
@@ -169,6 +185,10 @@ impl HarmedService {
             let groups: Vec<&[TrafficId]> =
                 if rule.is_per_source { sources.chunks(1).collect() } else { vec![&sources] };
             for evidence in 0..self.evidence.len() {
+                let relevance = self.relevance(rule, evidence);
+                if rule.needs_obstacle && relevance < Relevance::Obstacle {
+                    continue;
+                }
                 for variant in 0..rule.variants {
                     let step = |sources: &&[TrafficId]| Step {
                         rule: index,
@@ -176,6 +196,7 @@ impl HarmedService {
                         service: self.name.clone(),
                         evidence,
                         sources: sources.to_vec(),
+                        relevance,
                     };
                     steps.extend(groups.iter().map(step));
                 }
@@ -184,17 +205,16 @@ impl HarmedService {
         steps
     }
 
-    /// 2 if the rule is known to help against a recorded obstacle, 1 against a recorded failure of requests, and else 0.
-    fn relevance(&self, step: &Step) -> u8 {
-        let rule = &RULES[step.rule];
-        if self.rows.iter().any(|(evidence, row)| *evidence == step.evidence && row.contains(rule)) {
-            return 2;
-        }
+    fn relevance(&self, rule: &Rule, evidence: usize) -> Relevance {
         let is_only_slow = self.requests.failures.is_empty() && !self.requests.sources.is_empty();
-        u8::from(
-            rule.prevents.iter().any(|failure| self.requests.failures.contains(failure))
-                || is_only_slow && rule.prevents_delays,
-        )
+        let saves_requests = rule.prevents.iter().any(|failure| self.requests.failures.contains(failure));
+        if self.rows.iter().any(|row| row.evidence == evidence && row.rules.contains(rule)) {
+            Relevance::Obstacle
+        } else if saves_requests || is_only_slow && rule.prevents_delays {
+            Relevance::Failure
+        } else {
+            Relevance::None
+        }
     }
 }
 

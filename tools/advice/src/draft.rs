@@ -413,7 +413,17 @@ impl Draft {
     /// Sets what the programs of all images of the service do after the stop signal.
     pub(super) fn set_on_stop(&mut self, on_stop: OnStop) {
         for reference in self.image_references() {
-            self.setup.on_stop.insert(image_key(&reference).into_owned(), on_stop);
+            self.setup.on_stop.insert(self.entry_key(&reference), on_stop);
+        }
+    }
+
+    /// The key under which an edit of an image takes effect. Tasks of `nginx` run `nginx:latest`, whose entry goes first.
+    fn entry_key(&self, reference: &str) -> String {
+        let latest = format!("{}:latest", image_key(reference));
+        if self.setup.images.listed.contains_key(&latest) {
+            latest
+        } else {
+            image_key(reference).into_owned()
         }
     }
 
@@ -429,14 +439,14 @@ impl Draft {
 
     /// Edits the behaviour of all images of the service.
     pub(super) fn edit_programs(&mut self, edit: impl Fn(&mut ImageProfile)) {
-        let references = self.image_references();
-        let images = &mut self.setup.images;
-        for reference in references {
-            let listed = find_by_image(&reference, |key| images.listed.get(key));
+        for reference in self.image_references() {
+            let key = self.entry_key(&reference);
+            let images = &mut self.setup.images;
+            let listed = find_by_image(&key, |key| images.listed.get(key));
             let unlisted = || ImageSetup { profile: images.unlisted.clone(), ..ImageSetup::default() };
             let mut image = listed.cloned().unwrap_or_else(unlisted);
             std::iter::once(&mut image.profile).chain(image.on.values_mut()).for_each(&edit);
-            images.listed.insert(image_key(&reference).into_owned(), image);
+            images.listed.insert(key, image);
         }
     }
 }

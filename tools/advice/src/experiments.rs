@@ -7,12 +7,12 @@ use reports::analysis::remedy::{Goal, HarmMeasure, TriedFix};
 use scenarios::runner::further::Purpose;
 use sim_core::kernel::{SimDuration, SortedMap};
 
-use crate::candidates::{Candidates, Step};
+use crate::candidates::Candidates;
 use crate::harm::RunHarm;
 use crate::judge::{Effect, RunPair, figures, holds_with_seeds};
 use crate::rules::RULES;
 use crate::search::{Experiment, Subject, search};
-use crate::trial::{Trial, TrialRun};
+use crate::trial::{Relevance, Step, Trial, TrialRun};
 
 /// The most further seeds with which a fix is confirmed.
 const SEEDS_MAX: usize = 7;
@@ -23,6 +23,15 @@ const ATTEMPTS_MAX: usize = 4;
 
 /// Makes runs, in parallel and with progress if it can. It calls [`TrialRun::run`] for each, and keeps their order.
 pub type Runner<'a> = &'a mut dyn FnMut(Vec<TrialRun<'_>>) -> Vec<Option<RunHarm>>;
+
+/// The changes among which the best is looked for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Kind {
+    Cluster,
+    /// Those of the cluster that the table of repairs has for a recorded obstacle.
+    Repair,
+    Clients,
+}
 
 /// A trial, and its harm with the seed of the run and with further seeds.
 struct Tried {
@@ -75,22 +84,40 @@ impl<'a> Experiments<'a> {
 
         let mut fixes: Vec<TriedFix> = Vec::new();
         for goal in goals {
-            let of_cluster = self.best(goal, false, seeds);
+            let of_cluster = self.best(goal, Kind::Cluster, seeds);
+
+            // Another replica can hide a restart delay, say. The user also learns how to remove the recorded cause itself.
+            let is_repair = |fix: &TriedFix| {
+                self.tried.iter().any(|tried| tried.trial.with == fix.with && tried.trial.repairs_obstacle())
+            };
+            let of_cause = if of_cluster.as_ref().is_some_and(is_repair) {
+                None
+            } else {
+                self.best(goal, Kind::Repair, seeds)
+            };
             let least_harmed = of_cluster.as_ref().and_then(harmed_requests);
 
             // Clients often cannot be changed, so that has to save clearly more.
-            let of_clients = if least_harmed == Some(0) { None } else { self.best(goal, true, seeds) };
+            let of_clients =
+                if least_harmed == Some(0) { None } else { self.best(goal, Kind::Clients, seeds) };
             let of_clients = of_clients.filter(|fix| {
                 least_harmed.is_none_or(|least| harmed_requests(fix).is_some_and(|own| own * 2 < least))
             });
 
-            for fix in of_cluster.into_iter().chain(of_clients) {
+            for fix in [of_cause, of_cluster, of_clients].into_iter().flatten() {
                 if !fixes.iter().any(|known| (known.finding, &known.with) == (fix.finding, &fix.with)) {
                     fixes.push(fix);
                 }
             }
         }
-        fixes
+
+        // The services of one finding can each get a part of the same fix.
+        let is_part = |part: &TriedFix, whole: &TriedFix| {
+            part.finding == whole.finding
+                && part.steps.len() < whole.steps.len()
+                && part.steps.iter().all(|step| whole.steps.contains(step))
+        };
+        fixes.iter().filter(|fix| !fixes.iter().any(|other| is_part(fix, other))).cloned().collect()
     }
 
     /// Tries each candidate alone, and then those of the cluster in combinations. Changes of clients are never combined.
@@ -113,14 +140,21 @@ impl<'a> Experiments<'a> {
     /// What a trial has achieved for a goal. None if it is about another service.
     fn effect(&self, goal: &Goal, tried: &Tried) -> Option<Effect> {
         let is_related = tried.trial.service == goal.service || tried.trial.is_of_cluster();
-        Effect::of(goal, RunPair { before: &self.unchanged[0], after: is_related.then_some(&tried.runs[0])? })
+        let runs = RunPair { before: &self.unchanged[0], after: is_related.then_some(&tried.runs[0])? };
+        match tried.trial.only_for_requests() {
+            None => Effect::of(goal, runs, |_| true),
+            Some(Relevance::None) if !is_about_availability(goal.aims[0].measure) => None,
+            Some(_) => Effect::of(goal, runs, is_about_availability),
+        }
     }
 
     /// The simplest of the changes that help the most, if it also helps with further seeds.
-    fn best(&mut self, goal: &Goal, is_for_clients: bool, seeds: usize) -> Option<TriedFix> {
+    fn best(&mut self, goal: &Goal, kind: Kind, seeds: usize) -> Option<TriedFix> {
+        let is_for_clients = kind == Kind::Clients;
         let mut helping = Vec::new();
         for (index, tried) in self.tried.iter().enumerate() {
-            if tried.trial.rules().any(|rule| rule.is_for_clients) == is_for_clients {
+            let is_for_whom = tried.trial.rules().any(|rule| rule.is_for_clients) == is_for_clients;
+            if is_for_whom && (kind != Kind::Repair || tried.trial.repairs_obstacle()) {
                 helping.extend(self.effect(goal, tried).map(|effect| (index, effect)));
             }
         }
@@ -203,6 +237,7 @@ impl<'a> Experiments<'a> {
             other_seeds: runs.len() - 1,
             is_for_clients,
             resolves: goal.aims[..effect.helped].iter().all(|aim| aim.measure >= HarmMeasure::Downtime),
+            replaces: self.candidates.repairs_replaced_by(trial),
             is_prevention: !adds_command || trial.rules().any(|rule| rule.is_precaution),
         }
     }
@@ -237,7 +272,7 @@ impl Experiment for Experiments<'_> {
             }
         }
 
-        let trial = Trial::new(self.candidates, steps)?;
+        let trial = self.candidates.trial(steps)?;
         let is_new =
             *self.proposed.borrow_mut().entry(trial.with.clone()).or_insert_with(|| steps.to_vec()) == steps;
         is_new.then_some(trial)
@@ -279,6 +314,11 @@ fn impact(run: &RunHarm, service: &str) -> Impact<u64> {
         outage: SimDuration::from_nanos(outage),
         failed_requests: of_all(HarmMeasure::Requests),
     }
+}
+
+fn is_about_availability(measure: HarmMeasure) -> bool {
+    use HarmMeasure::{Downtime, Expectation, Latency, NoQuorum, Requests};
+    matches!(measure, NoQuorum | Downtime | Requests | Latency | Expectation(_))
 }
 
 fn harmed_requests(fix: &TriedFix) -> Option<u64> {

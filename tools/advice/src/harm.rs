@@ -31,6 +31,8 @@ pub struct RunHarm {
     pub(crate) struck: SortedSet<String>,
     /// The services whose tasks keep failing at the end.
     pub(crate) failing: SortedSet<String>,
+    /// The services that at the end have found no node for a replica which a fault has taken.
+    pub(crate) without_node: SortedSet<String>,
 }
 
 impl RunHarm {
@@ -178,6 +180,12 @@ impl RunHarm {
                     self.failing.insert(service.clone());
                 }
                 if matches!(recovery.trigger, Trigger::Fault(_)) {
+                    if recovery
+                        .remaining
+                        .is_some_and(|remaining| remaining.kind == ObstacleKind::NoSuitableNode)
+                    {
+                        self.without_node.insert(service.clone());
+                    }
                     self.struck.insert(service);
                 }
             }
@@ -185,7 +193,7 @@ impl RunHarm {
     }
 
     fn add_anomaly(&mut self, anomaly: &Anomaly) {
-        for measure in anomaly.measures() {
+        for measure in HarmMeasure::of_anomaly(anomaly) {
             let amount = match measure.is_time() {
                 true => anomaly.worst.end.since(anomaly.worst.start).as_nanos(),
                 false if adds_up(measure) => anomaly.count,

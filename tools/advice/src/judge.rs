@@ -15,6 +15,9 @@ const FAILOVER_TIME: SimDuration = SimDuration::from_secs(30);
 /// A rise of latency below this is no drawback, whatever its factor.
 const LATENCY_NOISE: SimDuration = SimDuration::from_millis(50);
 
+/// Of the runs that have a harm which is either there or not, at most one in so many may still have it with a fix.
+const FAILING_ONE_IN: u64 = 4;
+
 /// A run without a change, and the run with the same seed and with the change.
 #[derive(Clone, Copy)]
 pub(crate) struct RunPair<'a> {
@@ -33,8 +36,8 @@ pub(crate) struct Effect {
 }
 
 impl Effect {
-    /// None if the change helps against no aim, or if it makes something worse that is at least as bad.
-    pub(crate) fn of(goal: &Goal, runs: RunPair<'_>) -> Option<Effect> {
+    /// None if the change helps against no aim that it `may_claim`, or if it makes something worse that is at least as bad.
+    pub(crate) fn of(goal: &Goal, runs: RunPair<'_>, may_claim: fn(HarmMeasure) -> bool) -> Option<Effect> {
         // Users who wait for each response send fewer requests if those are held back, so that fewer fail.
         let answers_less = runs.after.answered + noise(HarmMeasure::Requests, runs.before.answered / 10)
             < runs.before.answered;
@@ -52,21 +55,25 @@ impl Effect {
             // While harm goes on, the end of the run cuts its times short, so that later harm would look like less harm.
             let is_comparable =
                 if aim.measure == HarmMeasure::Requests { !answers_less } else { !stays_broken };
-            is_comparable
-                && halves(aim.own.unwrap_or(*before).min(*before), *before, *after)
+            may_claim(aim.measure)
+                && is_comparable
+                && falls_clearly(aim.own.unwrap_or(*before).min(*before), *before, *after)
                 && holds_in_whole_run(aim, before - after, runs)
         };
         let helped = goal.aims.iter().zip(&amounts).position(helps)?;
 
         let drawbacks = drawbacks(runs);
         // Downtime only matters for the requests that it costs, so it is no worse than those.
-        let gain = match goal.aims[helped].measure {
-            HarmMeasure::Downtime => HarmMeasure::Requests,
-            measure => measure,
+        let measure = goal.aims[helped].measure;
+        let gain = if measure == HarmMeasure::Downtime { HarmMeasure::Requests } else { measure };
+        // Replicas that wait for a node are better than an outage, and no worse than any other missing replicas.
+        let is_lack_of_replicas = |drawback: &Figure| {
+            let waits = drawback.measure == HarmMeasure::Unrecovered
+                && runs.after.without_node.contains(&drawback.services[0]);
+            drawback.measure == HarmMeasure::MissingReplicas || waits && measure == HarmMeasure::Downtime
         };
-        let is_worth_it = drawbacks
-            .iter()
-            .all(|drawback| drawback.measure > gain || drawback.measure == HarmMeasure::MissingReplicas);
+        let is_worth_it =
+            drawbacks.iter().all(|drawback| drawback.measure > gain || is_lack_of_replicas(drawback));
         is_worth_it.then_some(Effect { helped, amounts, drawbacks })
     }
 
@@ -92,7 +99,7 @@ impl Effect {
     }
 }
 
-/// True if the worst of several seeds is as much better with a change as the first of them. A change can move tasks or timers, so
+/// True if a change saves at least a quarter in the worst of several runs. A change can move tasks or timers, so
 /// that one fault happens to miss them.
 pub(crate) fn holds_with_seeds(goal: &Goal, effect: &Effect, seeds: &[RunPair<'_>]) -> bool {
     if seeds.iter().any(|runs| runs.after.harms_more_data_than(runs.before)) {
@@ -107,10 +114,14 @@ pub(crate) fn holds_with_seeds(goal: &Goal, effect: &Effect, seeds: &[RunPair<'_
         if is_yes_or_no { of_side.sum() } else { of_side.max().unwrap_or(0) }
     });
 
+    if is_yes_or_no {
+        return after * FAILING_ONE_IN <= before;
+    }
+
     // The finding has the same share of the harm as with the first seed.
     let [first, _] = effect.amounts[effect.helped];
     let own = u128::from(before) * u128::from(aim.own.unwrap_or(first).min(first)) / u128::from(first.max(1));
-    halves(own as u64, before, after)
+    after < before && u128::from(before - after) * 4 >= own
 }
 
 /// The figures of a change for the aims of a goal. The first pair of runs has the seed of the run.
@@ -148,9 +159,9 @@ fn amounts_of(aim: &Aim, goal: &Goal, runs: RunPair<'_>) -> [u64; 2] {
     [runs.before, runs.after].map(|run| run.during(aim.measure, &aim.services, &window(goal)))
 }
 
-/// True if an amount has fallen by at least half of the part that is a finding's `own`.
-fn halves(own: u64, before: u64, after: u64) -> bool {
-    after < before && (before - after) * 2 >= own
+/// True if an amount has fallen by at least a third of the part that is a finding's `own`.
+fn falls_clearly(own: u64, before: u64, after: u64) -> bool {
+    after < before && (before - after) * 3 >= own
 }
 
 /// True if at least half of what is saved in the period of a goal has not merely moved to another time.
@@ -161,6 +172,7 @@ fn holds_in_whole_run(aim: &Aim, saved: u64, runs: RunPair<'_>) -> bool {
 }
 
 /// By how much an amount can differ between two runs by chance.
+#[expect(clippy::wildcard_enum_match_arm, reason = "other times vary alike, and other counts not at all")]
 fn noise(measure: HarmMeasure, amount: u64) -> u64 {
     match measure {
         // Two standard deviations of the difference of two counts, and a few requests that a restart can meet.

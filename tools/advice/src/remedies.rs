@@ -4,7 +4,7 @@ use reports::analysis::remedy::Goal;
 use reports::analysis::run::is_long_run;
 use reports::{Remedy, ScenarioInfo};
 use scenarios::Scenario;
-use scenarios::budget::work;
+use scenarios::budget::{Share, work};
 use scenarios::profile::Profiles;
 use scenarios::reporting::{answer_input, finished_run};
 use scenarios::runner::RunOutcome;
@@ -16,6 +16,9 @@ use crate::experiments::{Experiments, Runner};
 use crate::harm::RunHarm;
 use crate::safety::{DataRisk, Situation, withheld};
 use crate::setbacks::{cases, manual_fixes};
+
+/// Where runs are expensive, each goal gets so many. They go to the changes that the record suggests most.
+const RUNS_PER_GOAL: usize = 12;
 
 /// The advice for a run that has kept its facts. A scenario with controllers gets none, because each further run would run their
 /// commands again from the start. Nothing is tried for a long run.
@@ -34,6 +37,8 @@ pub fn remedies(scenario: &Scenario, outcome: &RunOutcome, runner: Runner<'_>) -
     let goals =
         if runs_left == 0 || is_long_run(&scenario.setup) { Vec::new() } else { goals(scenario, outcome) };
     if !goals.is_empty() {
+        let wanted = (Share::QuickFixes.runs(work) as usize).max(RUNS_PER_GOAL * goals.len());
+        let runs_left = runs_left.min(wanted);
         let candidates = Candidates::new(scenario, outcome, &goals, &cases);
         let experiments = Experiments::new(&candidates, runner, RunHarm::of(outcome), work, runs_left);
         remedies.extend(experiments.fixes(&goals).into_iter().map(Remedy::Tried));

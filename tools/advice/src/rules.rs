@@ -137,6 +137,8 @@ pub struct Rule {
     pub(super) repeats_program: bool,
     /// True if it adds a command before the harm begins.
     pub(super) is_precaution: bool,
+    /// True if it has nothing to go by unless its obstacle was recorded.
+    pub(super) needs_obstacle: bool,
     /// The number of values that `run` tries. The draft says which one is due.
     pub(super) variants: usize,
     /// Its weight when fixes are ranked. Of two that help equally, the lighter one is preferred.
@@ -193,6 +195,7 @@ impl Rule {
             is_per_source: false,
             repeats_program: false,
             is_precaution: false,
+            needs_obstacle: false,
             variants: 1,
             weight: 1,
             caveat: None,

@@ -5,13 +5,46 @@ use reports::analysis::fix::{FixAction, FixStep};
 use scenarios::Scenario;
 use scenarios::runner::further::{Purpose, variant};
 use scenarios::runner::progress::WithoutRepetitions;
+use sim_core::kernel::SimDuration;
+use sim_core::model::TrafficId;
+use sim_core::model::setup::Stimulus;
 use sim_core::record::Keep;
 
-use crate::candidates::{Candidates, Step};
 use crate::change::{Change, Syntax};
+use crate::draft::Draft;
 use crate::fix;
 use crate::harm::RunHarm;
+use crate::rules::pace::in_order;
 use crate::rules::{RULES, Rule};
+
+/// With each further seed, faults come this much later. A seed alone leaves them at the same point of a command, a poll or a request.
+const FAULT_SHIFT: SimDuration = SimDuration::from_millis(430);
+
+/// One rule, applied to one service and its clients.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Step {
+    /// Its index in [`RULES`].
+    pub(crate) rule: usize,
+    /// Which of the values of the rule it takes.
+    pub(crate) variant: usize,
+    pub(crate) service: String,
+    /// The index of the evidence of the service.
+    pub(crate) evidence: usize,
+    /// The sources whose requests it may save.
+    pub(crate) sources: Vec<TrafficId>,
+    /// What the record says for it.
+    pub(crate) relevance: Relevance,
+}
+
+/// How strongly the record of a run suggests a rule.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Relevance {
+    None,
+    /// It is known to help against a way in which requests have failed.
+    Failure,
+    /// The table of repairs has it for a recorded obstacle.
+    Obstacle,
+}
 
 /// A scenario with one or more changes that concern one service, or the cluster.
 #[derive(Clone, Debug)]
@@ -40,20 +73,18 @@ pub struct TrialRun<'a> {
 }
 
 impl Trial {
-    /// The scenario with these steps. None if one of them does not apply, may be unsafe, or cannot be written into the files.
-    pub(crate) fn new(candidates: &Candidates<'_>, steps: &[Step]) -> Option<Self> {
-        let (scenario, service) = (candidates.scenario, steps.first()?.service.clone());
-        let mut draft = candidates.draft(&service);
-        let mut changes = Vec::new();
-        for step in steps {
-            candidates.prepare(step, &mut draft);
-            let change = RULES[step.rule].apply(&mut draft)?;
-            changes.push((draft.syntax_of(change.named_service().unwrap_or(&service)), change));
-        }
-
+    /// The scenario of a draft to which steps have made these changes. None if they cannot be written into the files.
+    pub(crate) fn new(
+        scenario: &Scenario,
+        steps: &[Step],
+        draft: Draft,
+        changes: &[(Syntax, Change)],
+    ) -> Option<Self> {
+        let service = steps.first()?.service.clone();
         let later =
             if draft.overrules_commands { ", also where later commands set another value" } else { "" };
-        let with = describe(&changes, &service) + &image_keys::describe(&scenario.setup, &draft) + later;
+        let with = describe(changes, &service) + &image_keys::describe(&scenario.setup, &draft) + later;
+
         let mut fix = fix::steps(scenario, &draft)?;
         if fix.is_empty() {
             fix.push(FixStep { action: FixAction::Other(with.clone()), edits: Vec::new() });
@@ -65,6 +96,18 @@ impl Trial {
             scenario: Scenario { setup: draft.setup, ..scenario.clone() },
             steps: steps.to_vec(),
         })
+    }
+
+    /// The least relevance of its rules that are meant to save requests. None if it has no such rule, or only ones that also repair
+    /// a recorded obstacle. If such a rule prevents other harm, that is by the chance of another timing.
+    pub(crate) fn only_for_requests(&self) -> Option<Relevance> {
+        let for_requests = self.steps.iter().filter(|step| !RULES[step.rule].prevents.is_empty());
+        for_requests.map(|step| step.relevance).filter(|relevance| *relevance < Relevance::Obstacle).min()
+    }
+
+    /// True if the table of repairs has one of its rules for a recorded obstacle.
+    pub(crate) fn repairs_obstacle(&self) -> bool {
+        self.steps.iter().any(|step| step.relevance == Relevance::Obstacle)
     }
 
     /// The rules that it applies.
@@ -89,7 +132,14 @@ impl TrialRun<'_> {
     /// Runs it and measures its harm. None if that takes much more work than the first run.
     #[must_use]
     pub fn run(self) -> Option<RunHarm> {
-        let scenario = variant(self.scenario, self.seed_number);
+        let mut scenario = variant(self.scenario, self.seed_number);
+        for entry in &mut scenario.setup.timeline {
+            if matches!(entry.stimulus, Stimulus::Fault(_) | Stimulus::Healing { .. }) {
+                entry.at += FAULT_SHIFT.times(self.seed_number);
+            }
+        }
+        scenario.setup.timeline = in_order(&scenario.setup.timeline);
+
         let outcome =
             Purpose::Advice.run(&scenario, Keep::Facts, self.first_work, &mut WithoutRepetitions)?;
         Some(RunHarm::of(&outcome))

@@ -1,7 +1,5 @@
 // The rest connects your function with swarm-sim. It needs no change.
-function answerCall(line, onLog = () => {}) {
-  const { desired, observed, memory, now } = JSON.parse(line);
-
+function captureLogs(onLog) {
   // A value as a console shows it. `outer` has the objects that contain it.
   function show(value, outer = []) {
     if (typeof value === 'string') return outer.length ? JSON.stringify(value) : value;
@@ -10,26 +8,38 @@ function answerCall(line, onLog = () => {}) {
     if (outer.includes(value)) return '[Circular]';
 
     const kind = Object.prototype.toString.call(value).slice(8, -1);
-    if (kind === 'Error' || kind === 'RegExp') return String(value);
+    const inner = (part) => show(part, [...outer, value]);
+    if (kind === 'RegExp') return String(value);
     if (kind === 'Date') return String(value.toJSON());
     if (outer.length > 4) return `[${kind}]`;
+    if (kind === 'Error') return 'cause' in value ? `${value} (cause: ${inner(value.cause)})` : String(value);
 
-    const inner = (part) => show(part, [...outer, value]);
     const list = (parts, each) => [...parts].slice(0, 50).map(each).join(', ');
     if (kind === 'Array') return `[${list(value, inner)}]`;
     if (kind === 'Set') return `Set {${list(value, inner)}}`;
     if (kind === 'Map') return `Map {${list(value, ([key, part]) => `${inner(key)} => ${inner(part)}`)}}`;
+    // To list its items would use it up.
+    if (typeof value.next === 'function') return `[${kind}: log [...it] to see its items]`;
     return `{${list(Object.entries(value), ([key, part]) => `${key}: ${inner(part)}`)}}`;
   }
 
   const log = [];
   function write(...values) {
     if (log.length >= 20) return;
-    log.push(values.map((value) => show(value)).join(' ').slice(0, 400));
+    const words = values.map((value) => show(value));
+    const first = typeof values[0] === 'string' ? [words.shift().replace(/%[sdifoO]/g, (mark) => words.shift() ?? mark)] : [];
+    log.push([...first, ...words].join(' ').slice(0, 400));
     onLog(log.at(-1));
   }
-  for (const name of ['log', 'info', 'warn', 'error', 'debug']) console[name] = write;
-  for (const values of globalThis.loggedAtLoad?.splice(0) ?? []) write(...values);
+  for (const name of ['log', 'info', 'warn', 'error', 'debug', 'dir', 'table', 'trace']) console[name] = write;
+  console.assert = (holds, ...values) => void (holds || write('Assertion failed:', ...values));
+  return { log, show };
+}
+
+function answerCall(line, onLog = () => {}) {
+  const { desired, observed, memory, now } = JSON.parse(line);
+  const { log, show } = captureLogs(onLog);
+  for (const logged of globalThis.loggedAtLoad?.splice(0) ?? []) console.log(logged);
 
   // Equal calls get equal random numbers, and the clock shows the simulated time.
   let state = [...line].reduce((hash, letter) => Math.imul(hash ^ letter.charCodeAt(0), 16777619), 1);

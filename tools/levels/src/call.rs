@@ -145,7 +145,7 @@ impl Answer {
                 Err(Mistake::Error { message: shortened(message), line: answer["line"].as_u64() })
             }
             None if answer["timeout"] == true => Err(Mistake::Timeout),
-None => decision(answer),
+            None => decision(answer),
         };
         Answer { result, log }
     }

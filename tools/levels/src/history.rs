@@ -14,8 +14,8 @@ pub struct Failure {
     pub step: usize,
     /// True if the function has given other orders when it was called with the same arguments again.
     pub is_impure: bool,
-/// The number of the level whose case it is, if that is an earlier one than was tested.
-pub earlier_level: Option<usize>,
+    /// The number of the level whose case it is, if that is an earlier one than was tested.
+    pub earlier_level: Option<usize>,
 }
 
 /// A rule that the function has broken.

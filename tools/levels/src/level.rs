@@ -123,9 +123,11 @@ pub const STARTER: &str = include_str!("../programs/starter.js");
 pub const ANSWER_CALL: &str = include_str!("../programs/answer.js");
 
 /// What stands before a function in a program for Node.js.
-pub const NODE_HEADER: &str = "console.log = console.info = console.debug = console.error; // Standard output is for answers.\n\n";
+pub const NODE_HEADER: &str =
+    "console.log = console.info = console.debug = console.error; // Standard output is for answers.\n\n";
 /// What follows it.
-pub const NODE_FOOTER: &str = concat!("\n", include_str!("../programs/answer.js"), "\n", include_str!("../programs/node.js"));
+pub const NODE_FOOTER: &str =
+    concat!("\n", include_str!("../programs/answer.js"), "\n", include_str!("../programs/node.js"));
 
 /// A language for which there is a starter file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -19,7 +19,9 @@ mod words;
 
 pub use self::call::{Action, Answer, Call, Container, Desired, Mistake, Observed, ObservedNode, Order};
 pub use self::history::{Counted, Delivery, Exchange, Failure, Node, NodeState, SentOrder, Step, Violation};
-pub use self::level::{ANSWER_CALL, LEVELS, Language, Level, NODE_FOOTER, NODE_HEADER, SILENCE, STARTER, Source};
+pub use self::level::{
+    ANSWER_CALL, LEVELS, Language, Level, NODE_FOOTER, NODE_HEADER, SILENCE, STARTER, Source,
+};
 pub use self::score::{Comparison, Score};
 pub use self::search::{CASES, Progress, Test, Verdict};
 pub use self::words::LevelTexts;

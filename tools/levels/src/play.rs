@@ -28,7 +28,8 @@ pub(crate) enum State {
 
 pub(crate) struct Play {
     pub(crate) case: Case,
-    pub(crate) state: State, pub(crate) level: &'static Level,
+    pub(crate) state: State,
+    pub(crate) level: &'static Level,
     cluster: Cluster,
     mailbox: SharedMailbox,
     judge: Judge,
@@ -223,13 +224,16 @@ impl Play {
     }
 
     /// The first lines that the function has logged, each with its second.
-pub(crate) fn log(&self) -> Vec<(u32, String)> {
-let mut log = Vec::new();
-for exchange in self.steps.iter().filter_map(|step| step.exchange.as_ref()) { log.extend(exchange.log.iter().map(|line| (exchange.call.now, line.clone()))); }
-log.truncate(LOG_LINES_MAX);
-log }
+    pub(crate) fn log(&self) -> Vec<(u32, String)> {
+        let mut log = Vec::new();
+        for exchange in self.steps.iter().filter_map(|step| step.exchange.as_ref()) {
+            log.extend(exchange.log.iter().map(|line| (exchange.call.now, line.clone())));
+        }
+        log.truncate(LOG_LINES_MAX);
+        log
+    }
 
-/// The figures of a case that has passed, from its first fault on.
+    /// The figures of a case that has passed, from its first fault on.
     pub(crate) fn tally(&self) -> Tally {
         let first_fault = self.case.faults.first().map_or(0, |timed| timed.at);
         let mut tally = Tally::new(self.case.replicas);
@@ -262,7 +266,13 @@ log }
             let exchange = self.steps[(sent.given_in - first) as usize].exchange.as_mut();
             exchange.expect("an order has its call").orders.push(sent.clone());
         }
-        Failure { violation, steps: self.steps, step, is_impure: false, earlier_level: (self.level != tested).then_some(self.level.number) }
+        Failure {
+            violation,
+            steps: self.steps,
+            step,
+            is_impure: false,
+            earlier_level: (self.level != tested).then_some(self.level.number),
+        }
     }
 }
 

@@ -29,8 +29,9 @@ pub enum Verdict {
         cases: u64,
         /// None if Swarm cannot meet the faults of any of them.
         comparison: Option<Comparison>,
-/// What the function has logged in the case without faults, each line with its second.
-log: Vec<(u32, String)>, },
+        /// What the function has logged in the case without faults, each line with its second.
+        log: Vec<(u32, String)>,
+    },
     /// A case has failed.
     Failed(Failure),
 }
@@ -68,7 +69,7 @@ pub struct Test {
     has_found: bool,
     /// The cases that have passed, before any failure.
     passed: Vec<(&'static Level, Case, Tally)>,
-log: Vec<(u32, String)>,
+    log: Vec<(u32, String)>,
     /// The calls that wait for answers, as JSON.
     calls: Vec<String>,
     first_call: String,
@@ -87,7 +88,8 @@ impl Test {
             plays: vec![Play::new(level, Case::generate(level, 0))],
             failed: None,
             has_found: false,
-            passed: Vec::new(), log: Vec::new(),
+            passed: Vec::new(),
+            log: Vec::new(),
             calls: Vec::new(),
             first_call: String::new(),
             answers: SortedMap::new(),
@@ -98,10 +100,12 @@ impl Test {
     }
 
     /// The number of all its cases.
-#[must_use]
-pub fn cases(&self) -> u64 { self.cases * self.level.number as u64 }
+    #[must_use]
+    pub fn cases(&self) -> u64 {
+        self.cases * self.level.number as u64
+    }
 
-/// The calls to answer next, each a line of JSON. Empty if there is a verdict.
+    /// The calls to answer next, each a line of JSON. Empty if there is a verdict.
     #[must_use]
     pub fn calls(&self) -> &[String] {
         &self.calls
@@ -146,7 +150,8 @@ pub fn cases(&self) -> u64 { self.cases * self.level.number as u64 }
         let mut play = self.plays.swap_remove(index.expect("each call has its case"));
         play.answer(timeout);
         self.plays.clear();
-        self.phase = Phase::Done(Verdict::Failed(play.into_failure(Violation::Mistake(Mistake::Timeout), self.level)));
+        self.phase =
+            Phase::Done(Verdict::Failed(play.into_failure(Violation::Mistake(Mistake::Timeout), self.level)));
     }
 
     /// Goes on until answers are needed, or there is a verdict.
@@ -174,7 +179,12 @@ pub fn cases(&self) -> u64 { self.cases * self.level.number as u64 }
             }
             match &play.state {
                 State::Calling(_) => self.plays.push(play),
-                State::Passed if self.failed.is_none() => { if matches!(self.phase, Phase::Plain) { self.log = play.log(); } self.passed.push((play.level, play.case.clone(), play.tally())); }
+                State::Passed if self.failed.is_none() => {
+                    if matches!(self.phase, Phase::Plain) {
+                        self.log = play.log();
+                    }
+                    self.passed.push((play.level, play.case.clone(), play.tally()));
+                }
                 State::Passed => {}
                 State::Failed(violation) => {
                     let violation = violation.clone();
@@ -189,31 +199,38 @@ pub fn cases(&self) -> u64 { self.cases * self.level.number as u64 }
         let round = if let Phase::Shrinking(round) = self.phase { round + 1 } else { 0 };
         let has_found = std::mem::take(&mut self.has_found);
         let (phase, cases) = match self.failed.take() {
-            None if matches!(self.phase, Phase::Plain) => {
-                (Phase::Faults, self.further_cases())
-            }
-            None => {
-                (Phase::Done(Verdict::Passed { cases: self.cases(), comparison: self.compare(), log: self.log.clone() }), Vec::new())
-            }
+            None if matches!(self.phase, Phase::Plain) => (Phase::Faults, self.further_cases()),
+            None => (
+                Phase::Done(Verdict::Passed {
+                    cases: self.cases(),
+                    comparison: self.compare(),
+                    log: self.log.clone(),
+                }),
+                Vec::new(),
+            ),
             Some((play, violation)) if has_found && round < SHRINK_ROUNDS_MAX => {
-                let smaller = play.case.smaller(play.level).into_iter().map(|case| (play.level, case)).collect();
+                let smaller =
+                    play.case.smaller(play.level).into_iter().map(|case| (play.level, case)).collect();
                 self.failed = Some((play, violation));
                 (Phase::Shrinking(round), smaller)
             }
             Some((play, violation)) => (self.repeat(play.into_failure(violation, self.level)), Vec::new()),
         };
         self.phase = phase;
-        self.plays = cases.into_iter().map(|(level, case)| Play::new(level, case)).collect(); }
+        self.plays = cases.into_iter().map(|(level, case)| Play::new(level, case)).collect();
+    }
 
-/// All cases after the first, the simplest first. Each is judged by the rules of its own level, so that a function which
-/// fails a level fails all later ones.
-fn further_cases(&self) -> Vec<(&'static Level, Case)> {
-let mut cases = Vec::new();
-for level in &LEVELS[..self.level.number] {
-let first_seed = u64::from(level == self.level);
-cases.extend((first_seed..self.cases).map(|seed| (level, Case::generate(level, seed)))); }
-cases.sort_indirect_by_key(|(level, case)| (case.faults.len(), Reverse(level.number)));
-cases }
+    /// All cases after the first, the simplest first. Each is judged by the rules of its own level, so that a function which
+    /// fails a level fails all later ones.
+    fn further_cases(&self) -> Vec<(&'static Level, Case)> {
+        let mut cases = Vec::new();
+        for level in &LEVELS[..self.level.number] {
+            let first_seed = u64::from(level == self.level);
+            cases.extend((first_seed..self.cases).map(|seed| (level, Case::generate(level, seed))));
+        }
+        cases.sort_indirect_by_key(|(level, case)| (case.faults.len(), Reverse(level.number)));
+        cases
+    }
 
     /// Asks for the calls of a failure again, the last one first, and then for the only call that no other came before.
     fn repeat(&mut self, failure: Failure) -> Phase {
@@ -228,7 +245,12 @@ cases }
         let generated = (1..self.cases).map(|seed| Case::generate(self.level, seed));
         let (mut learner, mut swarm) = (Vec::new(), Vec::new());
         for case in generated.filter(swarm::is_comparable).take(COMPARED_MAX) {
-            learner.extend(self.passed.iter().find(|(level, passed, _)| *level == self.level && *passed == case).map(|(.., tally)| *tally));
+            learner.extend(
+                self.passed
+                    .iter()
+                    .find(|(level, passed, _)| *level == self.level && *passed == case)
+                    .map(|(.., tally)| *tally),
+            );
             swarm.push(swarm::tally(&case));
         }
         (!swarm.is_empty()).then(|| Comparison {

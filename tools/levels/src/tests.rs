@@ -69,7 +69,7 @@ fn story_with(fault: Fault) -> Vec<String> {
         play.answer(&Answer::read(&fixed_slots(&json!(call))));
     }
     assert!(matches!(play.state, State::Passed));
-    story(&play.into_failure(Violation::NotReconciled { seconds: 0 })).split_off(1)
+    story(&play.into_failure(Violation::NotReconciled { seconds: 0 }, &LEVELS[6])).split_off(1)
 }
 
 #[test]
@@ -142,7 +142,7 @@ fn a_verdict_names_the_delayed_order_that_it_has_counted() {
     let State::Failed(violation) = &play.state else { panic!("it passes") };
     let violation = violation.clone();
     assert_eq!(
-        play.into_failure(violation).summary(Locale::ENGLISH),
+        play.into_failure(violation, &LEVELS[3]).summary(Locale::ENGLISH),
         "At 13 s, your function ordered too many containers: that makes 2, and 1 is allowed. That includes earlier orders that are \
          still on their way: web.2."
     );

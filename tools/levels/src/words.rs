@@ -112,8 +112,9 @@ impl Failure {
     #[must_use]
     pub fn remark(&self, locale: Locale) -> Option<String> {
         let earlier = self.earlier_level.map(|number| say!(locale, "level-earlier-case", number));
-let remarks: Vec<String> = earlier.into_iter().chain(self.is_impure.then(|| say!(locale, "level-impure"))).collect();
-(!remarks.is_empty()).then(|| remarks.join(" "))
+        let remarks: Vec<String> =
+            earlier.into_iter().chain(self.is_impure.then(|| say!(locale, "level-impure"))).collect();
+        (!remarks.is_empty()).then(|| remarks.join(" "))
     }
 
     /// The line of the program that has raised an error.

@@ -189,10 +189,18 @@ impl Mission {
 
     /// Like [`Mission::check`], for scripts with their times.
     #[must_use]
-    pub fn check_session(&self, session: &Session, locale: Locale) -> Report { self.check_runs(session, locale, false) }
+    pub fn check_session(&self, session: &Session, locale: Locale) -> Report {
+        self.check_runs(session, locale, false)
+    }
 
     /// Like [`Mission::check`]. With `stops_at_failure`, the first run with a failure is the last.
     pub(super) fn check_runs(&self, solution: &Session, locale: Locale, stops_at_failure: bool) -> Report {
+        // Such a line could undo the task before it is set. To move it would mark another run than the learner has seen.
+        let begins = self.goal.start.begins;
+        if solution.scripts.iter().any(|(at, _)| *at < begins) {
+            return Report::refused(say!(locale, "mission-too-early", time = seen::seconds(begins)));
+        }
+
         let mut lab = match self.lab_of_goal(solution.seed) {
             Ok(lab) => lab,
             Err(errors) => return Report::untestable(&errors, locale),
@@ -244,16 +252,21 @@ impl Mission {
     /// Tests a solution with each seed. The goal has so many `hosts`.
     fn try_seeds(&self, session: &Session, hosts: usize, locale: Locale, stops_at_failure: bool) -> Report {
         let seen_seed = session.seed.unwrap_or(self.goal.start.seed);
-let solution = Solution::read(session.scripts.iter().map(|(_, text)| text.as_str()), seen_seed);
+        let solution = Solution::read(session.scripts.iter().map(|(_, text)| text.as_str()), seen_seed);
         let mut checks = vec![CheckResult::default(); self.goal.checks.len()];
         let mut first_exchanges = None;
         for run in 0..RUNS {
             progress::report(Unit::Steps, || (run, RUNS));
-            
-// The first run is the one that the learner has seen.
-let seed = if run == 0 { seen_seed } else { self.goal.start.seed.wrapping_add(run) };
-let texts = solution.with_seed(seed);
-let scripts: Vec<_> = session.scripts.iter().zip(&texts).map(|((at, _), text)| (*at, Lines::of_learner(text))).collect();
+
+            // The first run is the one that the learner has seen.
+            let seed = if run == 0 { seen_seed } else { self.goal.start.seed.wrapping_add(run) };
+            let texts = solution.with_seed(seed);
+            let scripts: Vec<_> = session
+                .scripts
+                .iter()
+                .zip(&texts)
+                .map(|((at, _), text)| (*at, Lines::of_learner(text)))
+                .collect();
             let parsed = self
                 .trial_of_scripts(&scripts, seed, run)
                 .and_then(|trial| Ok((trial.stage.parse(None)?, trial)));
@@ -309,14 +322,24 @@ let scripts: Vec<_> = session.scripts.iter().zip(&texts).map(|((at, _), text)| (
 
     /// Plays a solution, and adds the test behind it.
     pub(super) fn trial(&self, solution: Lines<'_>, run: u64) -> Result<Trial<'_>, ScenarioErrors> {
-let start = &self.goal.start;
-self.trial_of_scripts(&[(start.begins, solution)], start.seed.wrapping_add(run), run) }
+        let start = &self.goal.start;
+        self.trial_of_scripts(&[(start.begins, solution)], start.seed.wrapping_add(run), run)
+    }
 
-fn trial_of_scripts(&self, scripts: &[(SimTime, Lines<'_>)], seed: u64, run: u64) -> Result<Trial<'_>, ScenarioErrors> { let start = &self.goal.start; let place = scripts.first().and_then(|(_, lines)| lines.place).unwrap_or_default();
+    fn trial_of_scripts(
+        &self,
+        scripts: &[(SimTime, Lines<'_>)],
+        seed: u64,
+        run: u64,
+    ) -> Result<Trial<'_>, ScenarioErrors> {
+        let start = &self.goal.start;
+        let place = scripts.first().and_then(|(_, lines)| lines.place).unwrap_or_default();
         let mut stage = Stage::new(self, start);
         stage.seed = seed;
         stage.values = self.values(run);
-        for (at, lines) in scripts.iter().filter(|(_, lines)| !lines.text.trim().is_empty()) { stage.script(start.begins.max(*at), *lines, None); }
+        for (at, lines) in scripts.iter().filter(|(_, lines)| !lines.text.trim().is_empty()) {
+            stage.script(*at, *lines, None);
+        }
         let played = stage.parse(None)?;
         let ended = end_of_lines(&played, start.begins);
         if let Err(exceeded) = limits::SOLUTION_SECONDS.check(ended.since(start.begins).as_secs()) {
@@ -418,7 +441,11 @@ impl Trial<'_> {
             let output = printed(exchange);
             if exchange.exit != 0 || !probe.output.matches(&output) {
                 // A negated line looks for what must not be there, and what it has found says more than the line.
-let key = match (output.is_empty(), line.starts_with('!')) { (true, _) => "mission-seen-silence", (false, true) => "mission-seen-unwanted", (false, false) => "mission-seen-output", };
+                let key = match (output.is_empty(), line.starts_with('!')) {
+                    (true, _) => "mission-seen-silence",
+                    (false, true) => "mission-seen-unwanted",
+                    (false, false) => "mission-seen-output",
+                };
                 fail(*check, exchange.ended, say!(locale, key, line, host), &output);
             }
         }

@@ -35,22 +35,31 @@ impl<'a> Solution<'a> {
             let (id, object) = ids.get(ids.partition_point(|(id, _)| id.as_str() < word))?;
             (word.len() >= LENGTH_MIN && id.starts_with(word)).then_some(*object)
         };
-        
-let split = |mut rest: &'a str| { let mut pieces = Vec::new();
-        while let Some(first) = rest.chars().next() {
-            let length = rest.find(|c: char| c.is_alphanumeric() != first.is_alphanumeric());
-            let (piece, after) = rest.split_at(length.unwrap_or(rest.len()));
-            pieces.push((piece, object(piece)));
-            rest = after;
-        }
-        pieces };
-Solution(scripts.map(split).collect())
+
+        let split = |mut rest: &'a str| {
+            let mut pieces = Vec::new();
+            while let Some(first) = rest.chars().next() {
+                let length = rest.find(|c: char| c.is_alphanumeric() != first.is_alphanumeric());
+                let (piece, after) = rest.split_at(length.unwrap_or(rest.len()));
+                pieces.push((piece, object(piece)));
+                rest = after;
+            }
+            pieces
+        };
+        Solution(scripts.map(split).collect())
     }
 
     /// The scripts with the IDs that the same objects have with a seed.
-    pub(super) fn with_seed(&self, seed: u64) -> Vec<String> { let mut scripts = vec![String::new(); self.0.len()]; for (text, pieces) in scripts.iter_mut().zip(&self.0) { for (piece, object) in pieces {
-            match object {
-                Some((kind, number)) => *text += &kind(*number, seed)[..piece.len()],
-                None => *text += piece, } } } scripts
+    pub(super) fn with_seed(&self, seed: u64) -> Vec<String> {
+        let mut scripts = vec![String::new(); self.0.len()];
+        for (text, pieces) in scripts.iter_mut().zip(&self.0) {
+            for (piece, object) in pieces {
+                match object {
+                    Some((kind, number)) => *text += &kind(*number, seed)[..piece.len()],
+                    None => *text += piece,
+                }
+            }
+        }
+        scripts
     }
 }

@@ -33,10 +33,10 @@ use scenarios::ScenarioErrors;
 use scenarios::yaml::{Spanned, YamlNode, YamlPosition};
 use sim_core::kernel::{SimDuration, SimTime};
 
-pub use self::session::Session;
 pub use self::check::{CheckResult, Failure, Report};
 use self::claims::Claim;
 use self::services::Aspect;
+pub use self::session::Session;
 use self::stage::Stage;
 pub use self::verify::Flaw;
 

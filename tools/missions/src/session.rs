@@ -17,7 +17,8 @@ pub struct Session {
 impl Mission {
     /// The session in a file that is handed in: a scenario that the page has saved, or lines that are entered at once.
     pub(super) fn session_in(&self, text: &str) -> Session {
-        let saved = edit::value(text).filter(|file| file["cluster"].is_object() && file["timeline"].is_array());
+        let saved =
+            edit::value(text).filter(|file| file["cluster"].is_object() && file["timeline"].is_array());
         let Some(saved) = saved else {
             return Session { seed: None, scripts: vec![(self.goal.start.begins, text.to_owned())] };
         };

@@ -152,7 +152,11 @@ impl Mission {
         if self.check_runs(&self.session_in(""), locale, true).passed() {
             add(0, say!(locale, "mission-flaw-nothing"), "");
         }
-        for wrong in self.wrong.iter().filter(|wrong| self.check_runs(&self.session_in(&wrong.value), locale, true).passed()) {
+        for wrong in self
+            .wrong
+            .iter()
+            .filter(|wrong| self.check_runs(&self.session_in(&wrong.value), locale, true).passed())
+        {
             add(wrong.at.line, say!(locale, "mission-flaw-wrong"), "");
         }
         Ok(flaws)

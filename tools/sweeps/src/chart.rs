@@ -8,6 +8,7 @@ use crate::metrics::{AVAILABILITY, Metric};
 use crate::summary::{Cell, Summary};
 
 const WIDTH: i32 = 660;
+const NARROW_WIDTH: i32 = 440;
 const MARGIN: i32 = 20;
 /// The width of a letter, or a little more.
 const LETTER: i32 = 8;
@@ -40,10 +41,7 @@ fn chart(
     (least, height): (i32, i32),
     draw: impl Fn(&Area<'_>) -> DrawResult,
 ) -> Option<String> {
-    let all = least
-        .max(WIDTH)
-        .max(2 * MARGIN + width(title) * 11 / LETTER)
-        .max(2 * MARGIN + width(key) * 7 / LETTER);
+    let all = least.max(2 * MARGIN + width(title) * 11 / LETTER).max(2 * MARGIN + width(key) * 7 / LETTER);
     let mut svg = String::new();
     let area = SVGBackend::with_string(&mut svg, (all.try_into().ok()?, height.try_into().ok()?))
         .into_drawing_area();
@@ -68,6 +66,15 @@ fn colours(metric: Metric<'_>, value: f64) -> (Colour, Colour) {
 /// percentile, and the median. None if nothing varies.
 #[must_use]
 pub fn distribution(summary: &Summary) -> Option<String> {
+    draw_distribution(summary, false)
+}
+
+/// The same for a phone, with each name above its line, and without the title that the axis repeats.
+pub(crate) fn narrow_distribution(summary: &Summary) -> Option<String> {
+    draw_distribution(summary, true)
+}
+
+fn draw_distribution(summary: &Summary, is_narrow: bool) -> Option<String> {
     let key = summary.main_metric()?;
     let metric = Metric::from_key(&key);
     let mut cells: Vec<(&Cell, _)> =
@@ -82,13 +89,20 @@ pub fn distribution(summary: &Summary) -> Option<String> {
         cells.iter().flat_map(|(_, spread)| [spread.min, spread.max]).map(|value| metric.harm(value));
     let most_harm = Some(most_harm.fold(0.0, f64::max) * 1.05).filter(|harm| *harm > 0.0).unwrap_or(1.0);
     let axis = if metric.name == AVAILABILITY { (1.0 - most_harm).max(0.0)..1.0 } else { 0.0..most_harm };
-    let names = MARGIN + cells.iter().map(|(cell, _)| width(&cell.name())).max()? + 12;
+    let longest_name = cells.iter().map(|(cell, _)| width(&cell.name())).max()?;
+    let (names, row) = if is_narrow { (MARGIN, 52) } else { (MARGIN + longest_name + 12, 28) };
     let top = 88;
-    let row = 28;
     let medians = 90;
     let height = top + row * size(cells.len()) + 56;
-    let how = "dot: median, bar: the middle 90 % of the runs, line: all runs";
-    chart(&title, how, (WIDTH + names, height), |area| {
+    let (title, how, least) = match is_narrow {
+        true => {
+            ("", "dot: median, bar: middle 90 %, line: all runs", NARROW_WIDTH.max(2 * MARGIN + longest_name))
+        }
+        false => {
+            (title.as_str(), "dot: median, bar: the middle 90 % of the runs, line: all runs", WIDTH + names)
+        }
+    };
+    chart(title, how, (least, height), |area| {
         let mut plot = ChartBuilder::on(area)
             .margin_top(top)
             .margin_left(names)
@@ -106,7 +120,7 @@ pub fn distribution(summary: &Summary) -> Option<String> {
             .x_max_light_lines(0)
             .bold_line_style(rgb(palette::LINE))
             .axis_style(rgb(palette::SOFT))
-            .x_labels(8)
+            .x_labels(if is_narrow { 4 } else { 8 })
             .x_label_formatter(&|value| {
                 format!("{:.6}", value * scale).trim_end_matches('0').trim_end_matches('.').to_owned()
             })
@@ -116,7 +130,8 @@ pub fn distribution(summary: &Summary) -> Option<String> {
         let end = i32::try_from(area.dim_in_pixel().0)? - MARGIN;
         area.draw_text("median", &font(palette::SOFT, HPos::Right), (end, top - 10))?;
         for (number, (cell, spread)) in cells.iter().enumerate() {
-            let y = top + row * size(number) + row / 2;
+            let y = top + row * size(number + 1) - 14;
+            let name_y = if is_narrow { y - 22 } else { y };
             let at = |value: f64| (plot.backend_coord(&(value, 0)).0, y);
             let worse = |low: f64, high: f64| if metric.harm(low) > metric.harm(high) { low } else { high };
             let line = colours(metric, worse(spread.min, spread.max)).0;
@@ -124,7 +139,7 @@ pub fn distribution(summary: &Summary) -> Option<String> {
             area.draw(&PathElement::new([at(spread.min), at(spread.max)], rgb(line)))?;
             area.draw(&PathElement::new([at(spread.p5), at(spread.p95)], rgb(bar).stroke_width(12)))?;
             area.draw(&Circle::new(at(spread.median), 5, rgb(colours(metric, spread.median).0).filled()))?;
-            area.draw_text(&cell.name(), &font(palette::INK, HPos::Left), (MARGIN, y))?;
+            area.draw_text(&cell.name(), &font(palette::INK, HPos::Left), (MARGIN, name_y))?;
             area.draw_text(&metric.format(spread.median), &font(palette::INK, HPos::Right), (end, y))?;
         }
         Ok(())
@@ -187,7 +202,7 @@ pub fn heat_map(summary: &Summary) -> Option<String> {
     let top = 122;
     let row_height = 36;
     let extent = (
-        left + (step * size(columns.len())).max(width(across)) + MARGIN,
+        WIDTH.max(left + (step * size(columns.len())).max(width(across)) + MARGIN),
         top + row_height * size(rows.len()) + MARGIN,
     );
     chart(&format!("{what}, by {across} and {down}"), how, extent, |area| {

@@ -138,11 +138,11 @@ fn comparison(names: [&str; 2], rows: Sides<'_>, ties: Option<TieRemark>) -> Vec
         }
         blocks.extend(data_harms);
     }
-    // Over months, every design has an outage.
-    blocks.extend(outage_counts(&names, rows).filter(|_| !headline.has_sites));
 
     let named = [0, 1].map(|side| Setting { name: names[side].clone(), rows: &settings[side] });
     let of_long_runs = long_runs::blocks(&named);
+    // Over months, every design has an outage.
+    blocks.extend(outage_counts(&names, rows).filter(|_| of_long_runs.is_empty()));
     blocks.extend((!of_long_runs.is_empty()).then_some(Block::Gap));
     blocks.extend(of_long_runs);
     if !has_no_table {

@@ -19,6 +19,8 @@ pub(crate) enum Unit {
 /// A value with its unit, rounded to about three digits.
 pub(crate) fn value(value: f64, unit: Unit) -> String {
     match (unit, value.abs()) {
+        // Latencies are often so short.
+        (Unit::Seconds, size) if size < 0.01 => format!("{} ms", round(value * 1_000.0, 10.0)),
         (Unit::Seconds, size) if size < 1.0 => format!("{:.0} ms", value * 1_000.0),
         (Unit::Seconds, size) if size < 100.0 => format!("{value:.1} s"),
         (Unit::Seconds, size) if size >= 3_600.0 => {

@@ -1,18 +1,21 @@
 //! The page of a sweep.
-use reports::document::Block;
+use reports::document::{Block, Svg};
 
-use crate::chart::{distribution, heat_map};
+use crate::chart::{distribution, heat_map, narrow_distribution};
 use crate::summary::Summary;
 
 /// The summary of a sweep and its charts as one HTML file.
 #[must_use]
 pub fn report_page(summary: &Summary) -> String {
-    let charts = [
-        ("The most important metric in each combination, over all its runs.", distribution(summary)),
-        ("The result for each pair of values.", heat_map(summary)),
-    ];
-    let chart = |(meaning, svg): (&str, Option<String>)| {
-        Some(Block::Chart { meaning: meaning.to_owned(), svg: svg? })
-    };
-    summary.report(charts.into_iter().filter_map(chart).collect()).page()
+    let mut charts = Vec::new();
+    if let Some(wide) = distribution(summary) {
+        let meaning = "The most important metric in each combination, over all its runs.".to_owned();
+        charts.push(Block::Chart { meaning, svg: Svg { wide, narrow: narrow_distribution(summary) } });
+    }
+    if let Some(wide) = heat_map(summary) {
+        // It has a column for each value, so it scrolls on a phone, as a table would.
+        let meaning = "The result for each pair of values.".to_owned();
+        charts.push(Block::Chart { meaning, svg: Svg { wide, narrow: None } });
+    }
+    summary.report(charts).page()
 }

@@ -15,11 +15,12 @@
 use reports::locale::Locale;
 use scenarios::lessons::{Language, Lesson, all};
 use scenarios::load::parse_without;
-use scenarios::{ScenarioErrors, ScenarioOptions, lab, library, with_embedded_files};
+use scenarios::{ScenarioErrors, ScenarioOptions, lab, library};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use stacks::Client;
 
+use crate::embedding::with_embedded_files;
 use crate::levels::{self, TestQuestion};
 use crate::live::{Asked, Sessions};
 use crate::missions::{self, Which};
@@ -64,7 +65,11 @@ enum Question {
         text: String,
         lang: Option<String>,
     },
-    Extract(Pasted), Embed { text: String, label: String, },
+    Extract(Pasted),
+    Embed {
+        text: String,
+        label: String,
+    },
     Secrets {
         texts: Vec<String>,
     },
@@ -109,8 +114,11 @@ impl Sessions {
             }
             Ok(Question::Figure { text, lang }) => figure(&text, lang.as_deref(), client),
             Ok(Question::Extract(pasted)) => pasted.commands(client),
-            Ok(Question::Embed { text, label }) => match with_embedded_files(&text, &label, client) { Ok(text) => Ok(json!({ "text": text }).to_string()), Err(errors) => Err(errors.to_string()), },
-Ok(Question::Secrets { texts }) => {
+            Ok(Question::Embed { text, label }) => match with_embedded_files(&text, &label, client) {
+                Ok(text) => Ok(json!({ "text": text }).to_string()),
+                Err(errors) => Err(errors.to_string()),
+            },
+            Ok(Question::Secrets { texts }) => {
                 let secrets: Vec<bool> = texts.iter().map(|text| masking::may_contain_secret(text)).collect();
                 Ok(json!({ "secrets": secrets }).to_string())
             }

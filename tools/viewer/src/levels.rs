@@ -10,7 +10,8 @@
 use std::sync::{Mutex, PoisonError};
 
 use levels::{
-    ANSWER_CALL, Answer, CASES, LEVELS, Level, NODE_FOOTER, NODE_HEADER, Progress, SILENCE, STARTER, Step, Test, Verdict,
+    ANSWER_CALL, Answer, CASES, LEVELS, Level, NODE_FOOTER, NODE_HEADER, Progress, SILENCE, STARTER, Step,
+    Test, Verdict,
 };
 use reports::locale::Locale;
 use reports::say;
@@ -36,7 +37,8 @@ pub(crate) struct TestQuestion {
     id: String,
     level: Option<String>,
     cases: Option<u64>,
-    #[serde(default)] answers: Vec<String>,
+    #[serde(default)]
+    answers: Vec<String>,
     lang: Option<String>,
 }
 
@@ -60,7 +62,9 @@ impl Tests {
             None => {
                 let (_, mut test) = self.take(&id).ok_or("this test has ended; start another one")?;
                 test.answer(answers.iter().map(|line| read(line)).collect::<Result<_, _>>()?);
-                test } };
+                test
+            }
+        };
         if let Some(verdict) = test.verdict() {
             return Ok(json!({ "verdict": verdict_json(verdict, locale) }).to_string());
         }

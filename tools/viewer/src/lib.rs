@@ -5,6 +5,7 @@
 //! uses it gets the same data, and where it can run scenarios it asks the same questions, which [`answer`] answers.
 mod answer;
 mod changes;
+mod embedding;
 mod levels;
 mod live;
 mod missions;

@@ -2,7 +2,7 @@
 //!
 //! | question | answer |
 //! |---|---|
-//! | `{"ask": "enter", ...}` | `{"lines": [{"at", "ended", "host", "line", "out", "exit"}], "at", "acts", "prompt"}`: what the last script prints, when it has begun, whether it does more than to look, and the `host` and `container` after it |
+//! | `{"ask": "enter", ...}` | `{"lines": [{"at", "ended", "host", "line", "out", "exit"}], "at", "acts", "edited", "prompt"}`: what the last script prints, when it has begun, whether it does more than to look, the `file` and `text` that it opens in the editor, and the `host` and `container` after it |
 //! | `{"ask": "live", ...}` | that of `run`, or `{"changes"}` to the answer that the page `has` |
 //!
 //! Both name the whole session, as `run` does. What is kept only saves work: a session that does not continue the kept
@@ -13,12 +13,12 @@ use reports::formats::page::Json;
 use reports::locale::Locale;
 use scenarios::entries::WrittenEntry;
 use scenarios::lab::{Exchange, PlayedScript, Printed};
-use sim_core::kernel::decimal::decimal;
 use scenarios::runner::live::LiveRun;
 use scenarios::{ScenarioErrors, edit, reporting};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use sim_core::kernel::SimTime;
+use sim_core::kernel::decimal::decimal;
 use stacks::Client;
 
 use crate::changes::changes;
@@ -87,13 +87,17 @@ struct Session {
 impl Sessions {
     pub(crate) fn enter(&self, asked: &Asked, client: &Client<'_>) -> Result<String, String> {
         let mut session = self.bring_up_to_date(asked, client)?;
-let entered = asked.add.last().and_then(|typed| runs::time(&typed.at));
-let PlayedScript { exchanges, has_acted, is_last } = entered.and_then(|at| session.run.script_at(at)).ok_or("no script was entered")?;
+        let entered = asked.add.last().and_then(|typed| runs::time(&typed.at));
+        let PlayedScript { exchanges, has_acted, is_last } =
+            entered.and_then(|at| session.run.script_at(at)).ok_or("no script was entered")?;
 
-// A script that has waited for the prompt counts as entered when it began. Behind it, nothing may have been due meanwhile.
-if let (Some(typed), Some(first)) = (session.typed.last_mut(), exchanges.first()) && is_last && Some(first.at) > entered {
-typed.at = format!("{}s", decimal(micros(first.at), 6)); }
-
+        // A script that has waited for the prompt counts as entered when it began. Behind it, nothing may have been due meanwhile.
+        if let (Some(typed), Some(first)) = (session.typed.last_mut(), exchanges.first())
+            && is_last
+            && Some(first.at) > entered
+        {
+            typed.at = format!("{}s", decimal(micros(first.at), 6));
+        }
 
         let line = |exchange: &Exchange| {
             json!({
@@ -103,11 +107,12 @@ typed.at = format!("{}s", decimal(micros(first.at), 6)); }
             })
         };
         let shell = session.run.session();
-let host = shell.host.filter(|_| is_last).or(exchanges.last().map(|last| last.host));
-let answer = json!({
+        let host = shell.host.filter(|_| is_last).or(exchanges.last().map(|last| last.host));
+        let answer = json!({
             "lines": exchanges.iter().map(line).collect::<Vec<_>>(),
             "at": session.typed.last().map(|typed| &typed.at),
-            "acts": has_acted || exchanges.iter().any(opens_editor) || runs::comparing_line(&exchanges).is_some(),
+            "acts": has_acted || runs::comparing_line(&exchanges).is_some(),
+            "edited": exchanges.last().and_then(opened_file),
             "prompt": { "host": host.map(|host| session.run.name_of(host)), "container": shell.container.as_ref().filter(|_| is_last) },
         });
         session.entered = Some(asked.number);
@@ -128,25 +133,23 @@ let answer = json!({
     }
 
     /// Takes the session of a page, with all lines of the question played. One in which the engine panics is thus forgotten.
-    fn bring_up_to_date(
-        &self,
-        asked: &Asked,
-        client: &Client<'_>,
-    ) -> Result<Session, String> {
+    fn bring_up_to_date(&self, asked: &Asked, client: &Client<'_>) -> Result<Session, String> {
         let (text, label) = runs::text_and_label(
             (asked.name.as_deref(), asked.text.as_deref(), asked.label.as_deref()),
             asked.earlier,
         )?;
-        let text = &RunSource { text: &text, label: &label, seed: asked.seed }.seeded().map_err(|errors| errors.to_string())?;
+        let text = &RunSource { text: &text, label: &label, seed: asked.seed }
+            .seeded()
+            .map_err(|errors| errors.to_string())?;
         let (seed, locale, hides_past) = (asked.seed, runs::locale(asked.lang.as_deref())?, asked.hides_past);
         let base = Base { text: text.to_owned(), label, seed, locale, hides_past };
         let mut shown = None;
         if let Some(mut kept) = self.take(&asked.page) {
             // The first `live` of a session follows an `enter`, and has no answer yet.
             let is_wanted = asked.has.is_some() || kept.entered == Some(asked.number);
-            if is_wanted
-                && kept.base == base
-                && kept.continue_with(&asked.add, client).is_some() { return Ok(kept); }
+            if is_wanted && kept.base == base && kept.continue_with(&asked.add, client).is_some() {
+                return Ok(kept);
+            }
             shown = kept.shown;
         }
         let source = RunSource { text, label: &base.label, seed };
@@ -180,7 +183,8 @@ impl Session {
             self.run.play(runs::time(&typed.at)?, &typed.script, client)?;
             self.typed.push(typed.clone());
         }
-        Some(()) }
+        Some(())
+    }
 
     /// What `run` answers for the text in this answer.
     fn whole_answer(&mut self) -> Result<Json, ScenarioErrors> {
@@ -223,7 +227,12 @@ impl Session {
     }
 }
 
-fn opens_editor(exchange: &Exchange) -> bool { exchange.output.iter().any(|piece| matches!(piece, Printed::Note("shell-editor", _))) }
+fn opened_file(exchange: &Exchange) -> Option<Value> {
+    exchange.output.iter().find_map(|piece| {
+        let Printed::Note("shell-editor", values) = piece else { return None };
+        Some(values.iter().map(|(name, value)| (*name, value.as_str())).collect())
+    })
+}
 
 /// Lines as entries of a timeline.
 fn entries(typed: &[Typed]) -> Vec<Value> {

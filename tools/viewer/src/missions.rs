@@ -21,8 +21,8 @@ pub(crate) struct Which {
     text: Option<String>,
     lang: Option<String>,
     /// The seed with which the learner has seen the cluster.
-seed: Option<u64>,
-/// What the learner has entered.
+    seed: Option<u64>,
+    /// What the learner has entered.
     #[serde(default)]
     add: Vec<Typed>,
 }

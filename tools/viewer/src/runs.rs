@@ -77,9 +77,11 @@ impl RunObserver for PageObserver {
 }
 
 impl RunSource<'_> {
-/// The text with the seed, so that it gives this run wherever it is saved.
-pub(crate) fn seeded(self) -> Result<String, ScenarioErrors> { self.seed.map_or_else(|| Ok(self.text.to_owned()), |seed| edit::with_seed(self.text, self.label, seed)) }
-
+    /// The text with the seed, so that it gives this run wherever it is saved.
+    pub(crate) fn seeded(self) -> Result<String, ScenarioErrors> {
+        self.seed
+            .map_or_else(|| Ok(self.text.to_owned()), |seed| edit::with_seed(self.text, self.label, seed))
+    }
 
     pub(crate) fn parse(self, client: &Client<'_>) -> Result<Scenario, ScenarioErrors> {
         let options = ScenarioOptions { seed: self.seed, ..ScenarioOptions::default() };

@@ -243,7 +243,9 @@ fn is_setup(record: &FactRecord, recording: &Recording) -> bool {
     })
 }
 
-pub(super) fn is_reading(command: CommandId, run: &Run<'_>) -> bool { run.recording.census.names().command(command).is_some_and(only_reads) }
+pub(super) fn is_reading(command: CommandId, run: &Run<'_>) -> bool {
+    run.recording.census.names().command(command).is_some_and(only_reads)
+}
 
 /// True for a command whose purpose is its output.
 #[must_use]

@@ -219,7 +219,8 @@ impl Finding {
         }
     }
 
-    /// Puts first what the trigger took of the service with the most harm. Tasks that fail by themselves are the deeper reason.
+    /// Puts first what the trigger took of the service with the most harm. Tasks that fail by themselves are the deeper reason, and so
+    /// are lost data and a mistake of configuration.
     fn add_exposure(&mut self) {
         let harm = |exposure: &&Exposure| {
             let requests = self.requests_by_service.get(&exposure.service).copied().unwrap_or(0);
@@ -232,12 +233,16 @@ impl Finding {
         };
         let Some(worst) = self.exposures.iter().rev().max_by_key(harm) else { return };
 
+        let has_own_reason = matches!(self.root, RootCause::Requests(..))
+            && self.request_reasons.first().is_some_and(ReasonShare::is_misconfiguration);
         let position = self
             .reasons
             .iter()
             .take_while(|reason| {
                 matches!(reason, Reason::Failure { .. } | Reason::Anomaly(_))
                     || self.root == RootCause::NoQuorum
+                    || has_own_reason
+                    || !self.cost.lost_data.is_empty()
             })
             .count();
         self.reasons.insert(position, Reason::Exposure(worst.clone()));

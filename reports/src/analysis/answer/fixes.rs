@@ -1,4 +1,5 @@
 //! Orders the fixes of a finding: first what resolves it, then what could not be tried, then what only softens it.
+use sim_core::kernel::SortIndirect;
 use sim_core::model::obstacle::{Obstacle, ObstacleKind};
 use sim_core::model::setup::Origin;
 use sim_core::model::{ObjectId, ProxyProblem};
@@ -90,8 +91,9 @@ impl<'a> RunAnswer<'a> {
     where
         'a: 'f,
     {
-        let (resolving, softening): (Vec<_>, Vec<_>) =
+        let (mut resolving, softening): (Vec<_>, Vec<_>) =
             self.tried_fixes(finding).into_iter().partition(|fix| fix.resolves && !fix.is_for_clients);
+        resolving.sort_indirect_by_key(|fix| fix.figure(HarmMeasure::Requests).map(|figure| figure.after));
         let is_resolved = !resolving.is_empty();
 
         // What still has to be done now comes before what would have prevented it.
@@ -102,12 +104,27 @@ impl<'a> RunAnswer<'a> {
             // The general advice is about the program and its start time, which play no part.
             fixes.push(Fix::Untried(message));
         } else {
-            let is_due = |fix: &&ManualFix| {
-                resolving.iter().all(|tried| tried.service != fix.service && !tried.service.is_empty())
+            // While harm lasts, a change that would have prevented it leaves its cause in place, unless it is the repair of that cause.
+            let is_replaced =
+                |fix: &ManualFix, tried: &TriedFix| match finding.is_lasting && tried.is_prevention {
+                    true => tried.replaces.contains(&fix.repair),
+                    false => tried.service == fix.service || tried.service.is_empty(),
+                };
+            let due = others
+                .into_iter()
+                .filter(|fix| !resolving.iter().any(|tried| is_replaced(fix, tried)))
+                .collect();
+            let removes_cause = |tried: &TriedFix| {
+                !tried.replaces.is_empty() && tried.figures.iter().all(|figure| figure.after == 0)
             };
+            let (repairs, precautions): (Vec<&TriedFix>, Vec<_>) = resolving
+                .iter()
+                .partition(|tried| !finding.is_lasting || !tried.is_prevention || removes_cause(tried));
+
             fixes.extend(merged(urgent));
-            fixes.extend(resolving.iter().copied().map(Fix::Tried));
-            fixes.extend(merged(others.into_iter().filter(is_due).collect()));
+            fixes.extend(repairs.into_iter().map(Fix::Tried));
+            fixes.extend(merged(due));
+            fixes.extend(precautions.into_iter().map(Fix::Tried));
         }
 
         if finding.has_too_few_managers() && !is_resolved {
@@ -127,7 +144,9 @@ impl<'a> RunAnswer<'a> {
         if let Some(command) = finding.failed_commands.first() {
             fixes.extend(command.repair(self.run.recording).map(Fix::Untried));
         }
-        if fixes.is_empty() {
+        // Getting data back says nothing about the outage, against which a reader might add a task.
+        let has_repair = fixes.iter().any(|fix| matches!(fix, Fix::Manual { .. }));
+        if !is_resolved && (!has_repair || !finding.cost.lost_data.is_empty()) {
             fixes.extend(self.withheld(finding));
         }
         fixes

@@ -52,9 +52,10 @@ impl RunAnswer<'_> {
         }
         for (_, outcome) in finding.outcomes.iter().filter(|(name, _)| name == service) {
             aims.push(aim(measure_of(outcome, finding.is_lasting), None));
+            aims.extend(matches!(outcome, Outcome::Update(_)).then(|| aim(HarmMeasure::FailedUpdates, None)));
         }
         for anomaly in finding.anomalies.iter().filter(|anomaly| anomaly.service == service) {
-            aims.extend(anomaly.measures().into_iter().map(|measure| aim(measure, None)));
+            aims.extend(HarmMeasure::of_anomaly(anomaly).into_iter().map(|measure| aim(measure, None)));
         }
 
         let cost = &finding.cost;

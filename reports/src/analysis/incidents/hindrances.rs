@@ -142,6 +142,8 @@ fn reasons(
     let duration = setback.recovery().filter(|_| is_told_whole).map(|recovery| Reason::Duration {
         service: service.to_owned(),
         breakdown: run.recording.obstacles().breakdown(&[recovery.id], &outages),
+        is_after_stop: episode.cost.user_outages.contains_key(service)
+            && obstacle.is_some_and(|part| part.kind == ObstacleKind::OldTaskStopping),
     });
 
     if let Some(part) = obstacle {

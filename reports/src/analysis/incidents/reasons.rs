@@ -29,8 +29,8 @@ pub(crate) enum Reason {
     MissedHeartbeats,
     /// How many replicas a trigger took, and what they had in common.
     Exposure(Exposure),
-    /// Where the time of the outages of a service went.
-    Duration { service: String, breakdown: Breakdown },
+    /// Where the time of the outages of a service went. `is_after_stop` if requests were already refused while an old task stopped.
+    Duration { service: String, breakdown: Breakdown, is_after_stop: bool },
     /// The scheduler has placed a task. An expectation wants a task on the `expected` node, or none.
     Decision { decision: Box<Explanation>, expected: Option<NodeId> },
     /// No node with this value of the label of a preference, or without the label, could take a task.

@@ -11,12 +11,14 @@ use sim_core::Recording;
 use sim_core::kernel::SimTime;
 
 use super::canvas::{
-    Area, HEADER, INK, KEY_LINE, SIGN_RADIUS, SOFT, Swatch, WIDTH, bold, centred, colour, draw_legend,
-    draw_sign, drawn, elided, left, number, right, wrapped_legend,
+    Area, HEADER, INK, KEY_LINE, SIGN_RADIUS, SOFT, Swatch, bold, centred, colour, draw_legend, draw_sign,
+    drawn, elided, left, number, right, wrapped_legend,
 };
+use super::layout::{COLUMNS, LEFT, Layout};
 use super::markers::{Marker, MarkerKind, NUMBERED_MAX, markers, rows};
-use super::panel::{LEFT, Panel, RIGHT, column};
+use super::panel::Panel;
 use super::steps::seconds;
+use crate::formats::document::Svg;
 use crate::wording::locale::Locale;
 use crate::wording::text::width;
 use crate::{ScenarioInfo, say};
@@ -25,6 +27,8 @@ use crate::{ScenarioInfo, say};
 const AXIS: i32 = 50;
 /// How many letters of the key fit into one of two columns.
 const COLUMN_LETTERS: usize = 58;
+/// How many letters of an entry of the key are shown.
+const KEY_LETTERS: usize = 2 * COLUMN_LETTERS;
 /// How many letters of the scenario's name are shown.
 const NAME_LETTERS: usize = 64;
 /// Height of a row of symbols.
@@ -52,41 +56,73 @@ impl Chart {
     }
 
     /// The chart as SVG, with the faults and leader changes of a run.
-    pub(super) fn draw(&self, recording: &Recording, scenario: &ScenarioInfo) -> String {
-        let frame = Frame::new(recording, HEADER + self.legend_lines().len() as i32 * KEY_LINE, self.locale);
+    pub(super) fn draw(&self, recording: &Recording, scenario: &ScenarioInfo) -> Svg {
+        let markers = markers(recording, self.locale);
+        let end = recording.ended.max(SimTime::from_millis(1));
+        let draw = |layout| self.draw_in(layout, &markers, end, scenario);
+        Svg { wide: draw(Layout::Wide), narrow: Some(draw(Layout::Narrow)) }
+    }
+
+    fn draw_in(&self, layout: Layout, markers: &[Marker], end: SimTime, scenario: &ScenarioInfo) -> String {
+        let header = Header::new(self, scenario, layout);
+        let frame = Frame::new(markers, end, header.height(), self.locale, layout);
         let mut top = frame.top + frame.strip_height();
-        let bottom = self.panels.iter().fold(top, |top, panel| panel.plot_rows(top).end);
-        let size = (WIDTH as u32, (bottom + AXIS + frame.key_height()) as u32);
+        let bottom = self.panels.iter().fold(top, |top, panel| panel.plot_rows(top, layout).end);
+        let size = (layout.width() as u32, (bottom + AXIS + frame.key_height()) as u32);
+
         let mut svg = String::new();
         let root = SVGBackend::with_string(&mut svg, size).into_drawing_area();
         drawn(root.fill(&WHITE));
-        self.draw_header(&root, scenario);
+        header.draw(&root, layout.text_left());
         frame.draw_strip(&root);
         for panel in &self.panels {
-            panel.draw(&root, top, frame.end);
-            frame.draw_marker_lines(&root, panel.plot_rows(top));
-            top = panel.plot_rows(top).end;
+            panel.draw(&root, top, end, layout);
+            frame.draw_marker_lines(&root, panel.plot_rows(top, layout));
+            top = panel.plot_rows(top, layout).end;
         }
         frame.draw_time_axis(&root, bottom);
         frame.draw_key(&root, bottom + AXIS);
         drop(root);
         svg
     }
+}
 
-    fn draw_header(&self, root: &Area<'_>, scenario: &ScenarioInfo) {
-        drawn(root.draw_text(&elided(&scenario.name, NAME_LETTERS), &bold(24, INK), (LEFT, 24)));
+/// The lines above the panels.
+struct Header<'a> {
+    name: String,
+    subtitle: Vec<String>,
+    legend: Vec<&'a [(Swatch, String)]>,
+}
+
+impl<'a> Header<'a> {
+    fn new(chart: &'a Chart, scenario: &ScenarioInfo, layout: Layout) -> Self {
         let mut parts: Vec<_> =
             scenario.params.iter().map(|(name, value)| format!("{name}={value}")).collect();
-        parts.push(say!(self.locale, "chart-seed", seed = scenario.seed.to_string()));
-        parts.extend_from_slice(&self.notes);
-        drawn(root.draw_text(&elided(&parts.join(", "), 2 * COLUMN_LETTERS), &left(16, SOFT), (LEFT, 50)));
-        for (line, entries) in (0..).zip(self.legend_lines()) {
-            draw_legend(root, (LEFT, HEADER + line * KEY_LINE), entries);
+        parts.push(say!(chart.locale, "chart-seed", seed = scenario.seed.to_string()));
+        parts.extend_from_slice(&chart.notes);
+        Header {
+            name: elided(&scenario.name, NAME_LETTERS * layout.text_width() as usize / COLUMNS as usize),
+            subtitle: layout.lines(&parts.join(", "), 2 * COLUMN_LETTERS),
+            legend: wrapped_legend(&chart.legend, layout.width() - layout.text_left()),
         }
     }
 
-    fn legend_lines(&self) -> Vec<&[(Swatch, String)]> {
-        wrapped_legend(&self.legend, WIDTH - LEFT)
+    fn legend_top(&self) -> i32 {
+        HEADER + (self.subtitle.len() as i32 - 1) * KEY_LINE
+    }
+
+    fn height(&self) -> i32 {
+        self.legend_top() + self.legend.len() as i32 * KEY_LINE
+    }
+
+    fn draw(&self, root: &Area<'_>, x: i32) {
+        drawn(root.draw_text(&self.name, &bold(24, INK), (x, 24)));
+        for (line, text) in (0..).zip(&self.subtitle) {
+            drawn(root.draw_text(text, &left(16, SOFT), (x, 50 + line * KEY_LINE)));
+        }
+        for (line, entries) in (0..).zip(&self.legend) {
+            draw_legend(root, (x, self.legend_top() + line * KEY_LINE), entries);
+        }
     }
 }
 
@@ -105,9 +141,9 @@ pub(super) fn keep_first<T, K: Ord>(
 }
 
 /// The time axis and the markers, which all panels of a chart share.
-struct Frame {
+struct Frame<'a> {
     /// The markers with a number and a line: all, or none if there are too many.
-    numbered: Vec<Marker>,
+    numbered: &'a [Marker],
     /// The row of each numbered marker's symbol.
     rows: Vec<usize>,
     /// Otherwise the columns at which each kind occurs.
@@ -117,13 +153,13 @@ struct Frame {
     /// The end of the time axis.
     end: SimTime,
     locale: Locale,
+    layout: Layout,
 }
 
-impl Frame {
-    fn new(recording: &Recording, top: i32, locale: Locale) -> Self {
-        let markers = markers(recording, locale);
-        let end = recording.ended.max(SimTime::from_millis(1));
-        let mut frame = Frame { numbered: Vec::new(), rows: Vec::new(), ticks: Vec::new(), top, end, locale };
+impl<'a> Frame<'a> {
+    fn new(markers: &'a [Marker], end: SimTime, top: i32, locale: Locale, layout: Layout) -> Self {
+        let mut frame =
+            Frame { numbered: &[], rows: Vec::new(), ticks: Vec::new(), top, end, locale, layout };
         if markers.len() <= NUMBERED_MAX {
             frame.rows = rows(&markers.iter().map(|marker| frame.x(marker)).collect::<Vec<_>>(), ROW);
             frame.numbered = markers;
@@ -142,21 +178,25 @@ impl Frame {
     fn draw_time_axis(&self, root: &Area<'_>, y: i32) {
         let (unit, unit_seconds) = axis_unit(self.end);
         let units = seconds(self.end) / unit_seconds;
-        let decade = 10_f64.powf((units / 12.0).log10().floor());
+        let ticks = self.layout.ticks_max();
+        let decade = 10_f64.powf((units / f64::from(ticks)).log10().floor());
         let step = decade
-            * [1.0, 2.0, 5.0].into_iter().find(|factor| decade * factor * 12.0 >= units).unwrap_or(10.0);
-        drawn(root.draw(&PathElement::new([(LEFT, y), (WIDTH - RIGHT, y)], SOFT)));
-        for at in (0..=12).map(|number| f64::from(number) * step).filter(|at| *at <= units) {
-            let x = LEFT + (f64::from(WIDTH - LEFT - RIGHT) * at / units).round() as i32;
+            * [1.0, 2.0, 5.0]
+                .into_iter()
+                .find(|factor| decade * factor * f64::from(ticks) >= units)
+                .unwrap_or(10.0);
+        drawn(root.draw(&PathElement::new([(LEFT, y), (self.layout.right(), y)], SOFT)));
+        for at in (0..=ticks).map(|number| f64::from(number) * step).filter(|at| *at <= units) {
+            let x = self.layout.column(at, units);
             drawn(root.draw(&PathElement::new([(x, y), (x, y + 4)], SOFT)));
             drawn(root.draw_text(&number(at), &centred(15, SOFT), (x, y + 15)));
         }
-        let middle = ((LEFT + WIDTH - RIGHT) / 2, y + 36);
+        let middle = ((LEFT + self.layout.right()) / 2, y + 36);
         drawn(root.draw_text(&say!(self.locale, "chart-time", unit), &centred(15, SOFT), middle));
     }
 
     fn x(&self, marker: &Marker) -> i32 {
-        column(seconds(marker.time), self.end)
+        self.layout.column(seconds(marker.time), seconds(self.end))
     }
 
     fn strip_height(&self) -> i32 {
@@ -184,7 +224,7 @@ impl Frame {
 
     /// Dashed lines through the rows of a plot.
     fn draw_marker_lines(&self, root: &Area<'_>, rows: Range<i32>) {
-        for marker in &self.numbered {
+        for marker in self.numbered {
             let x = self.x(marker);
             for y in rows.clone().step_by(8) {
                 drawn(root.draw(&PathElement::new([(x, y), (x, rows.end.min(y + 4))], colour(marker.kind))));
@@ -193,26 +233,36 @@ impl Frame {
     }
 
     fn key_height(&self) -> i32 {
-        (self.numbered.len().div_ceil(self.key_columns()) as i32 + 1) * KEY_LINE
+        let lines = self
+            .key_columns()
+            .iter()
+            .map(|entries| entries.iter().map(Vec::len).sum())
+            .max()
+            .unwrap_or(0_usize);
+        (lines as i32 + 1) * KEY_LINE
     }
 
-    /// The number of columns of the key: two if all its lines are short enough, or else one.
-    fn key_columns(&self) -> usize {
-        let is_long = |marker: &Marker| width(&self.key_text(marker)) > COLUMN_LETTERS;
-        if self.numbered.iter().any(is_long) { 1 } else { 2 }
+    /// The lines of each entry of the key, in two columns if all entries are short enough, or else in one.
+    fn key_columns(&self) -> Vec<Vec<Vec<String>>> {
+        let texts: Vec<String> = self.numbered.iter().map(|marker| self.key_text(marker)).collect();
+        let has_two = self.layout == Layout::Wide && texts.iter().all(|text| width(text) <= COLUMN_LETTERS);
+        let entries: Vec<_> = texts.iter().map(|text| self.layout.lines(text, KEY_LETTERS)).collect();
+        let per_column = entries.len().div_ceil(if has_two { 2 } else { 1 });
+        entries.chunks(per_column.max(1)).map(<[_]>::to_vec).collect()
     }
 
     fn draw_key(&self, root: &Area<'_>, top: i32) {
-        let numbered = &self.numbered;
-        let columns = self.key_columns();
-        let lines = numbered.len().div_ceil(columns);
-        let letters = if columns == 1 { 2 * COLUMN_LETTERS } else { COLUMN_LETTERS };
-        for (index, marker) in numbered.iter().enumerate() {
-            let column = LEFT + (index / lines) as i32 * (WIDTH - LEFT - RIGHT) / 2;
-            let y = top + (index % lines) as i32 * KEY_LINE + SIGN_RADIUS + 12;
-            draw_sign(root, (column + SIGN_RADIUS, y), marker.kind, index + 1);
-            let text = elided(&self.key_text(marker), letters);
-            drawn(root.draw_text(&text, &left(16, INK), (column + 3 * SIGN_RADIUS, y)));
+        let mut markers = (1..).zip(self.numbered);
+        for (column, entries) in (0..).zip(self.key_columns()) {
+            let x = self.layout.text_left() + column * self.layout.text_width() / 2;
+            let mut y = top + SIGN_RADIUS + 12;
+            for (lines, (number, marker)) in entries.iter().zip(&mut markers) {
+                draw_sign(root, (x + SIGN_RADIUS, y), marker.kind, number);
+                for line in lines {
+                    drawn(root.draw_text(line, &left(16, INK), (x + 3 * SIGN_RADIUS, y)));
+                    y += KEY_LINE;
+                }
+            }
         }
     }
 

@@ -8,13 +8,15 @@ use sim_core::model::{ObjectId, TrafficId};
 
 use super::canvas::{HARM, HARM_PALE, INK, RUN_PALE, SOFT, Swatch, elided, number};
 use super::frame::{Chart, keep_first};
-use super::panel::{COLUMNS, Layer, Panel, Point};
+use super::layout::COLUMNS;
+use super::panel::{Layer, Panel, Point};
 use super::scale::Scale;
 use crate::analysis::answer::RunAnswer;
 use crate::analysis::incidents::Incident;
 use crate::analysis::run::is_long_run;
 use crate::analysis::sites::SiteList;
 use crate::analysis::sites::availability::{SiteImpact, SiteMeter};
+use crate::formats::document::Svg;
 use crate::wording::answer::{AnswerWords, cost_label};
 use crate::wording::locale::Locale;
 use crate::{Run, say};
@@ -55,11 +57,7 @@ struct Harm {
 
 /// The chart as SVG. `budgets` are by service. None unless the run is long, and has lost requests or uptime.
 #[must_use]
-pub fn harm_chart(
-    answer: &RunAnswer<'_>,
-    budgets: &[(String, ErrorBudget)],
-    locale: Locale,
-) -> Option<String> {
+pub fn harm_chart(answer: &RunAnswer<'_>, budgets: &[(String, ErrorBudget)], locale: Locale) -> Option<Svg> {
     let run = answer.run;
     if !is_long_run(run.view.setup()) {
         return None;

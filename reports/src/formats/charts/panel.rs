@@ -6,18 +6,14 @@ use plotters::prelude::*;
 use sim_core::kernel::SimTime;
 
 use super::canvas::{
-    Area, INK, KEY_LINE, LINE, SOFT, Swatch, WIDTH, bold, centred, draw_legend, drawn, elided, left,
-    legend_width, right, wrapped_legend,
+    Area, INK, KEY_LINE, LINE, SOFT, Swatch, bold, centred, draw_legend, drawn, elided, left, legend_width,
+    right, wrapped_legend,
 };
+use super::layout::{COLUMNS, LEFT, Layout};
 use super::scale::Scale;
 use super::steps::seconds;
 use crate::wording::text::width;
 
-/// The left end of the time axis, and the space after its right end.
-pub(super) const LEFT: i32 = 104;
-pub(super) const RIGHT: i32 = 24;
-/// The width of the time axis.
-pub(super) const COLUMNS: u64 = (WIDTH - LEFT - RIGHT) as u64;
 /// The height of a plot, and of one that only supports another.
 pub(super) const TALL: i32 = 150;
 pub(super) const LOW: i32 = 84;
@@ -28,11 +24,6 @@ const TITLE_LETTER: i32 = 9;
 const LABEL_LETTERS: usize = 13;
 /// The most letters of a note.
 const NOTE_LETTERS: usize = 128;
-
-/// The column of a time in seconds, on an axis that ends at `end`.
-pub(super) fn column(time: f64, end: SimTime) -> i32 {
-    LEFT + (COLUMNS as f64 * time / seconds(end)).round() as i32
-}
 
 /// A time in seconds, and a value.
 pub(super) type Point = (f64, f64);
@@ -104,45 +95,61 @@ impl Panel {
     }
 
     /// The rows of its plot, if the panel begins at `top`. The panel ends with its plot.
-    pub(super) fn plot_rows(&self, top: i32) -> Range<i32> {
-        let extra_lines = i32::from(self.note.is_some()) + self.legend_lines().len() as i32;
-        let start = top + TITLE + extra_lines * KEY_LINE;
+    pub(super) fn plot_rows(&self, top: i32, layout: Layout) -> Range<i32> {
+        let lines =
+            self.title_lines(layout).len() + self.legend_lines(layout).len() + self.note_lines(layout).len();
+        let start = top + TITLE + (lines as i32 - 1) * KEY_LINE;
         start..start + self.plot_height
     }
 
     /// Draws it from the row `top` down, with a time axis that ends at `end`.
-    pub(super) fn draw(&self, root: &Area<'_>, top: i32, end: SimTime) {
-        self.draw_heading(root, top);
-        let plot = Plot { root, rows: self.plot_rows(top), scale: &self.scale, end };
+    pub(super) fn draw(&self, root: &Area<'_>, top: i32, end: SimTime, layout: Layout) {
+        self.draw_heading(root, top, layout);
+        let plot = Plot { root, rows: self.plot_rows(top, layout), scale: &self.scale, end, layout };
         for (value, label) in &self.scale.ticks {
             let y = plot.y(*value);
-            drawn(root.draw(&PathElement::new([(LEFT, y), (WIDTH - RIGHT, y)], LINE)));
+            drawn(root.draw(&PathElement::new([(LEFT, y), (layout.right(), y)], LINE)));
             drawn(root.draw_text(&elided(label, LABEL_LETTERS), &right(15, SOFT), (LEFT - 8, y)));
         }
         self.layers.iter().for_each(|layer| plot.draw(layer));
     }
 
-    /// The lines of the legend below the title. None if it fits beside the title.
-    fn legend_lines(&self) -> Vec<&[(Swatch, String)]> {
-        let title = TITLE_LETTER * width(&self.title) as i32;
-        let fits = title + legend_width(&self.legend) <= COLUMNS as i32;
-        if fits { Vec::new() } else { wrapped_legend(&self.legend, COLUMNS as i32) }
+    /// At least one line.
+    fn title_lines(&self, layout: Layout) -> Vec<String> {
+        layout.lines(&self.title, COLUMNS as usize / TITLE_LETTER as usize)
     }
 
-    fn draw_heading(&self, root: &Area<'_>, top: i32) {
-        let mut y = top + TITLE - 16;
-        let title = elided(&self.title, COLUMNS as usize / TITLE_LETTER as usize);
-        drawn(root.draw_text(&title, &bold(17, INK), (LEFT, y)));
-        let lines = self.legend_lines();
-        for line in &lines {
+    /// The lines of the legend below the title. None if it fits beside the title.
+    fn legend_lines(&self, layout: Layout) -> Vec<&[(Swatch, String)]> {
+        let title = TITLE_LETTER * width(&self.title) as i32;
+        let fits = title + legend_width(&self.legend) <= layout.text_width();
+        if fits { Vec::new() } else { wrapped_legend(&self.legend, layout.text_width()) }
+    }
+
+    fn note_lines(&self, layout: Layout) -> Vec<String> {
+        self.note.as_ref().map(|note| layout.lines(note, NOTE_LETTERS)).unwrap_or_default()
+    }
+
+    fn draw_heading(&self, root: &Area<'_>, top: i32, layout: Layout) {
+        let x = layout.text_left();
+        let mut y = top + TITLE - 16 - KEY_LINE;
+        for line in self.title_lines(layout) {
             y += KEY_LINE;
-            draw_legend(root, (LEFT, y), line);
+            drawn(root.draw_text(&line, &bold(17, INK), (x, y)));
         }
-        if lines.is_empty() {
-            draw_legend(root, (WIDTH - RIGHT - legend_width(&self.legend), y), &self.legend);
+
+        let legend = self.legend_lines(layout);
+        for line in &legend {
+            y += KEY_LINE;
+            draw_legend(root, (x, y), line);
         }
-        if let Some(note) = &self.note {
-            drawn(root.draw_text(&elided(note, NOTE_LETTERS), &left(16, SOFT), (LEFT, y + KEY_LINE - 2)));
+        if legend.is_empty() {
+            draw_legend(root, (layout.right() - legend_width(&self.legend), y), &self.legend);
+        }
+
+        for line in self.note_lines(layout) {
+            y += KEY_LINE;
+            drawn(root.draw_text(&line, &left(16, SOFT), (x, y - 2)));
         }
     }
 }
@@ -173,11 +180,12 @@ struct Plot<'a, 'b> {
     rows: Range<i32>,
     scale: &'a Scale,
     end: SimTime,
+    layout: Layout,
 }
 
 impl Plot<'_, '_> {
     fn x(&self, time: SimTime) -> i32 {
-        column(seconds(time), self.end)
+        self.layout.column(seconds(time), seconds(self.end))
     }
 
     fn y(&self, value: f64) -> i32 {
@@ -185,8 +193,10 @@ impl Plot<'_, '_> {
     }
 
     fn pixels(&self, line: &[Point]) -> Vec<(i32, i32)> {
-        let mut pixels: Vec<_> =
-            line.iter().map(|(time, value)| (column(*time, self.end), self.y(*value))).collect();
+        let mut pixels: Vec<_> = line
+            .iter()
+            .map(|(time, value)| (self.layout.column(*time, seconds(self.end)), self.y(*value)))
+            .collect();
         pixels.dedup();
         pixels
     }

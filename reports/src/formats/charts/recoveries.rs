@@ -14,6 +14,7 @@ use super::canvas::{
     draw_legend, drawn, elided, left, wrapped_legend,
 };
 use crate::analysis::recoveries::notable;
+use crate::formats::document::Svg;
 use crate::wording::locale::Locale;
 use crate::wording::obstacles::{obstacle_label, recovery_heading, shown_parts, tenths};
 use crate::{ScenarioInfo, say};
@@ -37,7 +38,7 @@ struct Row {
     legend: Vec<(Swatch, String)>,
 }
 
-fn draw(recording: &Recording, scenario: &ScenarioInfo, locale: Locale) -> Option<String> {
+fn draw(recording: &Recording, scenario: &ScenarioInfo, locale: Locale) -> Option<Svg> {
     let all = notable(recording);
     let longest = all.first()?.breakdown.total();
     let shown = &all[..all.len().min(BARS_MAX)];
@@ -61,7 +62,8 @@ fn draw(recording: &Recording, scenario: &ScenarioInfo, locale: Locale) -> Optio
         top += row.height();
     }
     drop(root);
-    Some(svg)
+    // Pages show recoveries as bars of their own.
+    Some(Svg { wide: svg, narrow: None })
 }
 
 fn kinds_by_time(recoveries: &[Recovery]) -> Vec<ObstacleKind> {

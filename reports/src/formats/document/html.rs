@@ -248,10 +248,16 @@ impl<'a> Writer<'a> {
             Block::Figures(figures) => self.figures(figures),
             Block::Chart { meaning, svg } => {
                 let meaning = escape(meaning);
-                self.html += &format!(
-                    "<figure><figcaption>{meaning}</figcaption>\n\
-                     <div role=\"img\" tabindex=\"0\" aria-label=\"{meaning}\">{svg}</div></figure>\n"
-                );
+                let image = |class: &str, svg: &str| {
+                    format!(
+                        "<div class=\"{class}\" role=\"img\" tabindex=\"0\" aria-label=\"{meaning}\">{svg}</div>"
+                    )
+                };
+                let images = match &svg.narrow {
+                    Some(narrow) => image("r-wide", &svg.wide) + &image("r-narrow", narrow),
+                    None => image("r-scrolls", &svg.wide),
+                };
+                self.html += &format!("<figure><figcaption>{meaning}</figcaption>\n{images}</figure>\n");
             }
         }
     }

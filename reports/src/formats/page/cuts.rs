@@ -3,7 +3,7 @@
 use sim_core::kernel::{SortedMap, SortedSet};
 use sim_core::metrics::Names;
 use sim_core::model::setup::Setup;
-use sim_core::model::{Fault, HostId, Place};
+use sim_core::model::{Fault, Place};
 
 use crate::say;
 use crate::wording::locale::Locale;
@@ -57,7 +57,6 @@ impl Cuts {
         Some((names.place(place).to_owned(), (!setup.hosts.ids().all(is_on_a_side)).then(listed)))
     }
 }
-
 
 /// True if `place` is `whole`, or a host in the zone `whole`.
 fn lies_in(place: Place, whole: Place, setup: &Setup) -> bool {

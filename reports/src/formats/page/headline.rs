@@ -42,8 +42,8 @@ pub(super) struct ClusterNow {
     /// True if too few managers run to elect one.
     pub(super) lacks_majority: bool,
     /// True if the managers list a node as Down.
-pub(super) has_noticed_a_loss: bool,
-/// Hosts that do not run.
+    pub(super) has_noticed_a_loss: bool,
+    /// Hosts that do not run.
     pub(super) down: Vec<String>,
     /// The place that has lost the most links, and what it cannot reach unless that is everything else.
     pub(super) cut_off: Option<(String, Option<String>)>,
@@ -240,7 +240,11 @@ fn deviation(service: &ServiceNow<'_>, cluster: &ClusterNow, locale: Locale) -> 
         _ => say!(locale, "headline-some-running", name, running, wanted),
     };
     if service.is_unnoticed && !cluster.lacks_leader {
-        return say!(locale, if cluster.has_noticed_a_loss { "headline-partly-unnoticed" } else { "headline-unnoticed" }, state);
+        return say!(
+            locale,
+            if cluster.has_noticed_a_loss { "headline-partly-unnoticed" } else { "headline-unnoticed" },
+            state
+        );
     }
     and_first_of(state, &[waiting, starting, failed, ("headline-and-finished", service.count(Phase::Done))])
 }

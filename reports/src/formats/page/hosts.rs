@@ -33,10 +33,10 @@ pub(super) struct HostTrack {
     pub(super) availability: Availability,
     /// Role and term of its manager.
     pub(super) raft: Option<(RaftRole, u64)>,
-    
+
     /// What it cannot reach, in words.
     pub(super) cut_off: Option<String>,
-    
+
     pub(super) lines: Steps<HostLine>,
 }
 
@@ -73,8 +73,7 @@ impl<'a> Hosts<'a> {
     pub(super) fn at_start(run: &Run<'a>, initial_state: &InitialState) -> Self {
         let setup = run.view.setup();
         let engine = if setup.start == Start::Off { Engine::NoPower } else { Engine::Runs };
-        let track =
-            |id| HostTrack { engine, leads: initial_state.leader == Some(id), ..HostTrack::default() };
+        let track = HostTrack { engine, ..HostTrack::default() };
         let at_end = run.recording.census.nodes().map(|(id, node)| (id, node.availability));
         let earlier = run.recording.facts.iter().rev().filter_map(|record| {
             let Fact::NodeAvailability { node, from, .. } = record.fact else { return None };
@@ -83,7 +82,7 @@ impl<'a> Hosts<'a> {
         let mut hosts = Hosts {
             joined_as: at_end.chain(earlier).collect(),
             objects: &run.recording.census,
-            tracks: setup.hosts.ids().map(|id| (id, track(id))).collect(),
+            tracks: setup.hosts.ids().map(|id| (id, track.clone())).collect(),
             nodes: initial_state.nodes.iter().map(|node| (node.host, node.id)).collect(),
             members: initial_state.members.iter().map(|(host, ..)| *host).collect(),
             touched: setup.hosts.ids().collect(),
@@ -92,6 +91,9 @@ impl<'a> Hosts<'a> {
             let host = hosts.touch(node.host);
             host.status = Some(node.status.state);
             host.availability = node.spec.availability;
+        }
+        for (host, role, term) in &initial_state.members {
+            hosts.touch(*host).raft = Some((*role, *term));
         }
         hosts
     }
@@ -120,7 +122,7 @@ impl<'a> Hosts<'a> {
                 }
                 self.touched.insert(host);
             }
-            
+
             Fact::NodeCreated { node, host } => {
                 self.nodes.insert(host, node);
                 let availability = self.joined_as.get(&node).copied().unwrap_or_default();
@@ -159,13 +161,19 @@ impl HostTrack {
             Fault::Restart { .. } => self.engine = Engine::Runs,
             _ => return,
         }
-        if matches!(self.engine, Engine::NoPower | Engine::Down) { self.raft = None; }
+        if matches!(self.engine, Engine::NoPower | Engine::Down) {
+            self.raft = None;
+        }
     }
 
     /// Its term, if it runs and is a leader by Raft. All parts of the page name leaders by this rule.
-pub(super) fn leads_term(&self) -> Option<u64> { self.raft.filter(|(role, _)| *role == RaftRole::Leader && self.engine == Engine::Runs).map(|(_, term)| term) }
+    pub(super) fn leads_term(&self) -> Option<u64> {
+        self.raft
+            .filter(|(role, _)| *role == RaftRole::Leader && self.engine == Engine::Runs)
+            .map(|(_, term)| term)
+    }
 
-/// True if no manager has noticed that it is down.
+    /// True if no manager has noticed that it is down.
     pub(super) fn is_unnoticed(&self) -> bool {
         self.status == Some(NodeState::Ready)
     }
@@ -217,8 +225,12 @@ pub(super) fn leads_term(&self) -> Option<u64> { self.raft.filter(|(role, _)| *r
             }
         };
         let concern = if self.cut_off.is_some() && is_ready { 2 } else { 0 };
-        
+
         HostLine { text, concern, note, is_off: false, is_cut_off, leads_term: self.leads_term() }
     }
 }
 
+/// The host that leads: of several that believe it, the one with the latest term.
+pub(super) fn leader<'a>(hosts: impl Iterator<Item = (HostId, &'a HostTrack)>) -> Option<HostId> {
+    hosts.filter_map(|(id, host)| Some((host.leads_term()?, id))).max().map(|(_, id)| id)
+}

@@ -199,9 +199,7 @@ impl<'a> Replay<'a> {
         let setup = self.run.view.setup();
         self.has_swarm =
             setup.start != Start::Empty && setup.hosts.values().any(|host| host.part == SwarmPart::Manager);
-        for (host, role, term) in &view.initial_state.members {
-            self.hosts.touch(*host).raft = Some((*role, *term));
-        }
+
         for (id, entry) in self.run.recording.census.services() {
             let changes = self.history(keys::TASKS_DESIRED, id);
             self.services.insert(id, ServiceTrack { name: &entry.name, changes, ..ServiceTrack::default() });
@@ -487,7 +485,9 @@ impl<'a> Replay<'a> {
             lacks_majority: self.has_swarm && running * 2 <= members.len() && !members.is_empty(),
             down: down.map(|host| names.host(*host).to_owned()).collect(),
             lacks_leader: self.has_swarm && tracks.values().all(|host| host.leads_term().is_none()),
-has_noticed_a_loss: tracks.values().any(|host| host.status == Some(NodeState::Down)),
+            has_noticed_a_loss: tracks
+                .values()
+                .any(|host| host.status == Some(sim_core::model::NodeState::Down)),
             cut_off: self.cuts.worst(self.run.view.setup(), names, self.locale),
         }
     }

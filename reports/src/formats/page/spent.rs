@@ -109,7 +109,10 @@ pub(super) fn spent(cause: &FactRecord, effect: &FactRecord) -> &'static str {
             ContainerEvent::Pulling | ContainerEvent::Lost | ContainerEvent::Unmanaged => "",
         },
         Fact::RaftRole { role: RaftRole::Candidate, .. } => "spent-no-leader",
-        Fact::RaftRole { role: RaftRole::Leader, .. } => match cause.fact { Fact::RaftRole { role: RaftRole::Candidate, .. } => "spent-vote", _ => "spent-no-leader", },
+        Fact::RaftRole { role: RaftRole::Leader, .. } => match cause.fact {
+            Fact::RaftRole { role: RaftRole::Candidate, .. } => "spent-vote",
+            _ => "spent-no-leader",
+        },
         Fact::Leadership { active: true, .. } => "spent-election",
         Fact::Answer { .. } => "spent-client",
         _ => "",

@@ -32,7 +32,6 @@ pub(super) struct InitialState {
     pub(super) services: Vec<ServiceId>,
     pub(super) tasks: Vec<Arc<Task>>,
     pub(super) members: Vec<(HostId, RaftRole, u64)>,
-    pub(super) leader: Option<HostId>,
 }
 
 /// The end of a manager's log.
@@ -61,7 +60,6 @@ impl PageView {
                     .iter()
                     .map(|member| (member.host, member.role, member.term))
                     .collect(),
-                leader: view.leader(),
             };
         }
         if now < self.next {

@@ -123,7 +123,7 @@ fn hosts(answer: &RunAnswer<'_>, locale: Locale) -> Vec<Track> {
     for (host, period, state) in &troubles {
         by_host.entry(host).or_default().push((period, state));
     }
-    let mut rows: Vec<(Vec<String>, Vec<(SimTime, Option<State>)>)> = Vec::new();
+    let mut rows: Vec<(Vec<String>, Vec<_>)> = Vec::new();
     for (host, troubles) in by_host {
         let states = overlay(&troubles);
         match rows.iter_mut().find(|(_, known)| *known == states) {

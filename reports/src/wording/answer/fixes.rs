@@ -84,7 +84,8 @@ impl AnswerWords<'_> {
         let line = say!(locale, "tried-but", line = locale.conjoin(&better), drawback);
         let has_other_harm = tried.figures.iter().any(|figure| figure.has_other_harm && figure.after > 0);
         let line = if has_other_harm { say!(locale, "tried-whole-run", line) } else { line };
-        say!(locale, "repaired-caveat", line, caveat = tried.caveat.map(|message| say!(locale, message)))
+        let caveat = tried.caveat.map(|message| say!(locale, message));
+        say!(locale, "repaired-caveat", line, caveat)
     }
 
     /// What gets worse with a change, as one clause.
@@ -97,10 +98,14 @@ impl AnswerWords<'_> {
     fn figure(&self, figure: &Figure, tried: &TriedFix) -> String {
         let locale = self.locale;
         let (services, _) = self.list(figure.services.iter().cloned());
-        let amount = |amount: u64| match figure.measure {
-            HarmMeasure::Latency => locale.latency(SimDuration::from_nanos(amount)),
-            measure if measure.is_time() => tenths(SimDuration::from_nanos(amount), locale),
-            _ => amount.to_string(),
+        let amount = |amount: u64| {
+            if figure.measure == HarmMeasure::Latency {
+                locale.latency(SimDuration::from_nanos(amount))
+            } else if figure.measure.is_time() {
+                tenths(SimDuration::from_nanos(amount), locale)
+            } else {
+                amount.to_string()
+            }
         };
 
         let (mut name, mut kind, mut line) = (figure.measure.name().replace('_', "-"), "", 0);
@@ -144,14 +149,17 @@ impl AnswerWords<'_> {
 }
 
 /// Failed requests are part of the clause about requests, and an expectation that still fails is at the top of the summary.
+#[expect(clippy::wildcard_enum_match_arm, reason = "any other measure has a clause")]
 fn is_worth_a_clause(figure: &Figure, tried: &TriedFix) -> bool {
     let is_implied =
         |measure| tried.figure(measure).is_some_and(|other| other.after == 0) && figure.after == 0;
     match figure.measure {
         HarmMeasure::FailedRequests => false,
         HarmMeasure::Expectation(_) => figure.after == 0,
-        HarmMeasure::TaskFailures => !is_implied(HarmMeasure::Unrecovered),
-        measure => measure != HarmMeasure::Downtime || !is_implied(HarmMeasure::Unrecovered),
+        HarmMeasure::TaskFailures | HarmMeasure::FailedUpdates | HarmMeasure::Downtime => {
+            !is_implied(HarmMeasure::Unrecovered)
+        }
+        _ => true,
     }
 }
 

@@ -68,8 +68,9 @@ impl AnswerWords<'_> {
             }
             Reason::UpdateReaction { update, .. } => self.obstacles().update_reaction(update)?,
             Reason::MissedHeartbeats => say!(locale, "incident-missed-heartbeats"),
-            Reason::Duration { service, breakdown } => {
-                say!(locale, "exposure-duration", service, parts = breakdown_text(breakdown, locale))
+            Reason::Duration { service, breakdown, is_after_stop } => {
+                let key = if *is_after_stop { "exposure-duration-after-stop" } else { "exposure-duration" };
+                say!(locale, key, service, parts = breakdown_text(breakdown, locale))
             }
             Reason::ScaledDown { service, removed, has_preference } => {
                 self.scaled_down(service, removed, *has_preference)

@@ -2,7 +2,7 @@
 use sim_core::kernel::SimTime;
 use sim_core::metrics::Names;
 use sim_core::model::command::{NodeCommand, ServiceCommand};
-use sim_core::model::{CommandId, DockerCommand};
+use sim_core::model::{Availability, CommandId, DockerCommand};
 
 use crate::say;
 use crate::wording::locale::Locale;
@@ -21,7 +21,9 @@ pub(crate) fn reason_of_command(
 
 /// A command without its flags: `service scale web=3`. A `node update` keeps those that say what it does.
 pub(crate) fn command_words(line: &str, command: CommandId, names: &Names) -> String {
-    let words = || line.split_whitespace().skip_while(|word| word.contains('=') || *word == "docker");
+    // `api` is how a served cluster writes down the request of a real client.
+    let is_prefix = |word: &&str| word.contains('=') || ["docker", "api"].contains(word);
+    let words = || line.split_whitespace().skip_while(is_prefix);
     let operands = match names.command(command) {
         Some(DockerCommand::Service(ServiceCommand::Scale { replicas, .. })) => {
             replicas.iter().map(|(service, count)| format!("{service}={count}")).collect()
@@ -42,9 +44,16 @@ pub(crate) fn command_words(line: &str, command: CommandId, names: &Names) -> St
 
 /// The flags with which a `node update` changes the availability or the labels of a node.
 fn node_flags(command: Option<&DockerCommand>) -> Vec<String> {
-    let Some(DockerCommand::Node(NodeCommand::Update { change, .. })) = command else { return Vec::new() };
-    let mut flags = Vec::new();
-    flags.extend(change.availability.map(|to| format!("--availability {}", to.name().to_ascii_lowercase())));
+    let availability = |to: Availability| format!("--availability {}", to.name().to_ascii_lowercase());
+    let change = match command {
+        Some(DockerCommand::Node(NodeCommand::Update { change, .. })) => change,
+        Some(DockerCommand::Node(NodeCommand::Replace { spec, .. })) => {
+            return vec![availability(spec.availability)];
+        }
+        _ => return Vec::new(),
+    };
+
+    let mut flags = Vec::from_iter(change.availability.map(availability));
     flags.extend(
         change
             .labels

@@ -23,6 +23,7 @@ mod requests;
 mod run;
 mod service;
 mod stack;
+mod summaries;
 mod surroundings;
 mod swarm;
 mod swarm_networking;

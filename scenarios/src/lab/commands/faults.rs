@@ -113,7 +113,7 @@ pub(super) fn by_name(job: &mut Job<'_>, name: &str, arguments: &[&str]) -> Outc
     }
     let is_link = matches!(name, "cut" | "heal");
     if arguments.is_empty() || is_link && arguments.len() != 2 {
-        return job.usage(&format!("{name} {}", if is_link { "HOST HOST|all" } else { "HOST..." }));
+        return job.usage(&format!("{name} {}", if is_link { "HOST (HOST|all)" } else { "HOST..." }));
     }
     job.inject(format!("{name}: {}", yaml::inline(&arguments.into()))).map(|()| 0)
 }

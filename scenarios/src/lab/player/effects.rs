@@ -10,12 +10,11 @@ use crate::lab::Shell;
 /// What the names of the traffic sources of `curl` begin with.
 const OF_CURL: &str = "curl-";
 
-/// What a user would miss of a shell if a line were taken back. The host on which it runs is not part of that.
+/// What a user would miss of a shell if a line were taken back. Its host and its variables are not part of that.
 #[derive(PartialEq)]
 pub(super) struct KeptState {
     files: BTreeMap<String, String>,
     folders: SortedSet<String>,
-    variables: BTreeMap<String, String>,
     added_hosts: u64,
     kubernetes: Option<side_by_side::Settings>,
 }
@@ -35,7 +34,6 @@ impl KeptState {
         KeptState {
             files: shell.files.clone(),
             folders: shell.folders.clone(),
-            variables: shell.scope.variables.clone(),
             added_hosts: shell.added_hosts,
             kubernetes: shell.kubernetes,
         }
@@ -58,9 +56,14 @@ impl Player {
     /// The last of the scripts that have this time.
     pub(crate) fn script_at(&self, time: SimTime) -> Option<PlayedScript> {
         let index = self.source.scripts.iter().rposition(|(at, ..)| *at == time)?;
-        let [first, end] = [index, index + 1].map(|bound| self.places.partition_point(|(script, _)| *script < bound));
+        let [first, end] =
+            [index, index + 1].map(|bound| self.places.partition_point(|(script, _)| *script < bound));
         let mut exchanges = self.exchanges[first..end].to_vec();
         self.withhold_hints(&mut exchanges);
-        Some(PlayedScript { exchanges, has_acted: self.has_acted[index], is_last: index + 1 == self.source.scripts.len() })
+        Some(PlayedScript {
+            exchanges,
+            has_acted: self.has_acted[index],
+            is_last: index + 1 == self.source.scripts.len(),
+        })
     }
 }

@@ -95,7 +95,9 @@ impl Player {
     }
 
     /// The time of the latest script.
-    pub(crate) fn last_script(&self) -> SimTime { self.source.scripts.last().map_or(SimTime::ZERO, |(at, ..)| *at) }
+    pub(crate) fn last_script(&self) -> SimTime {
+        self.source.scripts.last().map_or(SimTime::ZERO, |(at, ..)| *at)
+    }
 
     /// Sets the flag that interrupts the player, which is of no further use after an interrupt.
     pub(in crate::lab) fn stop_on(&mut self, interrupt: Option<&'static AtomicBool>) {

@@ -53,7 +53,8 @@ pub(super) fn check(
         let before = paths.len();
         collect(given, &mut paths)?;
         if paths.len() == before {
-            let help = "a solution is a text file with lines of the shell, or a scenario that the web UI has saved";
+            let help =
+                "a solution is a text file with lines of the shell, or a scenario that the web UI has saved";
             return Err(CliError::refused(format!("{} has no solutions", given.display()), help));
         }
     }

@@ -93,11 +93,12 @@ impl Lesson<'_> {
     }
 
     fn test(&self, command: &str) -> Result<ExitStatus, CliError> {
-        let bar = progress::bar(CASES, "{bar:30} {pos}/{len}");
+        let bar = progress::bar(CASES * self.level.number as u64, "{bar:30} {pos}/{len}");
         let verdict = program::test(self.level, &Invocation::Command(command), &bar);
         bar.finish_and_clear();
         match verdict.map_err(|ProgramError { problem, help }| CliError::refused(problem, help))? {
-            Verdict::Passed { cases, comparison, log } => { output::print(&self.passed(cases, comparison, &log)).map(|()| ExitStatus::Passed)
+            Verdict::Passed { cases, comparison, log } => {
+                output::print(&self.passed(cases, comparison, &log)).map(|()| ExitStatus::Passed)
             }
             Verdict::Failed(found) => {
                 let mut text = failure::text(&found, self.locale);
@@ -111,10 +112,13 @@ impl Lesson<'_> {
     fn passed(&self, cases: u64, comparison: Option<Comparison>, log: &[(u32, String)]) -> Text {
         let (mut text, locale) = (Text::new(), self.locale);
         text.push(Tone::Good, format!("{}\n\n", say!(locale, "level-passed", cases)));
-if !log.is_empty() {
-text.plain(format!("{}\n", say!(locale, "level-passed-log")));
-for (second, line) in log { text.plain(format!("{second:>4} s  {}\n", reports::on_one_line(line))); }
-text.end_line(); }
+        if !log.is_empty() {
+            text.plain(format!("{}\n", say!(locale, "level-passed-log")));
+            for (second, line) in log {
+                text.plain(format!("{second:>4} s  {}\n", reports::on_one_line(line)));
+            }
+            text.end_line();
+        }
 
         if let Some(comparison) = comparison {
             let [header, rows @ ..] = comparison.table(locale);

@@ -79,7 +79,7 @@ pub(super) fn write_files(
         let file = folder.output(name);
         match svg {
             Some(svg) => {
-                transaction.write(file, &svg)?;
+                transaction.write(file, &svg.wide)?;
                 if name != RECOVERIES_CHART {
                     charts.push(Block::Chart { meaning, svg });
                 }

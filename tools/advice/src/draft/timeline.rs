@@ -34,7 +34,7 @@ impl Draft {
             When::Before(lead) => begins.saturating_sub(lead),
             When::After => begins + MARGIN,
         };
-        let at = SimTime::from_secs(since_start.as_secs());
+        let at = Some(SimTime::from_secs(since_start.as_secs())).filter(|at| *at < self.setup.until)?;
         let quoted: Vec<_> = words.iter().map(|word| quote(word)).collect();
         let line = quoted.join(" ");
 

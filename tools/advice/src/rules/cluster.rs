@@ -129,11 +129,12 @@ fn change_roles(
 pub(crate) const ACTIVATE_NODE: Rule = Rule {
     name: "availability",
     explanation: "A drained or paused node that the service needs is made active again.",
+    needs_obstacle: true,
     ..Rule::new(DataRisk::Rescheduling, activate_node)
 };
 
 fn activate_node(draft: &mut Draft) -> Option<Change> {
-    let node = draft.evidence.inactive_node.clone().filter(|_| draft.evidence.is_lasting)?;
+    let node = draft.evidence.inactive_node.clone()?;
     let change = NodeChange { availability: Some(Availability::Active), ..NodeChange::default() };
     update_node(draft, &node, ["--availability", "active"], change)
 }
@@ -166,6 +167,8 @@ pub(crate) const LONGER_HEARTBEAT: Rule = Rule {
     name: "heartbeat",
     explanation: "With a longer heartbeat period, a node keeps its tasks through a short interruption. A real failure is noticed later.",
     caveat: Some("repair-caveat-heartbeat"),
+    // Against a host that is really gone, it only helps if the host happens to return in time.
+    needs_obstacle: true,
     ..Rule::new(DataRisk::None, longer_heartbeat)
 };
 

@@ -315,6 +315,7 @@ pub(crate) const LARGER_SUBNET: Rule = Rule {
     name: "subnet",
     explanation: "The smallest network of the service is created with at least four times as many addresses.",
     caveat: Some("repair-caveat-new-network"),
+    needs_obstacle: true,
     ..Rule::new(DataRisk::None, larger_subnet)
 };
 

@@ -90,7 +90,7 @@ fn is_alike(first: &Stimulus, second: &Stimulus) -> bool {
 }
 
 /// The entries in order of time. The end of a fault keeps its fault.
-fn in_order(timeline: &[TimelineEntry]) -> Vec<TimelineEntry> {
+pub(crate) fn in_order(timeline: &[TimelineEntry]) -> Vec<TimelineEntry> {
     let mut order = Vec::from_iter(0..timeline.len());
     order.sort_indirect_by_key(|index| timeline[*index].at);
     scenarios::selected(timeline, &order)

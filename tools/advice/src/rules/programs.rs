@@ -204,6 +204,7 @@ pub const START_PERIOD: Rule = Rule {
     name: "start period",
     explanation: "Failed health checks do not count for twice the time that the program needs to start.",
     options: &[ServiceOption::HealthStartPeriod],
+    needs_obstacle: true,
     ..Rule::new(DataRisk::Overlap, start_period)
 };
 

@@ -1,7 +1,7 @@
 /** Buttons that act on the selection. Those of a host, task or service type their line into the terminal. */
 import { useComputed } from '@preact/signals';
 import { Phase } from './data';
-import { busy, engine, timeline, toggle } from './engine';
+import { busy, engine, onOneLine, timeline, timeOf, toggle, toggleTyped, typedLines } from './engine';
 import { type } from './entering';
 import { type Fact, type Run, valueAt } from './run';
 import { now, other, veil } from './state';
@@ -60,9 +60,16 @@ export function Switches({ run, fact }: { run: Run; fact: Fact }) {
   const commands = new Set(facts.filter((one) => one.symbol === 'command').map((one) => one.subject));
   const faults = new Set<number | null>(facts.filter((one) => ['fault', 'repair'].includes(one.symbol)).map((one) => one.time));
   const entries = timeline.value.filter((entry) => faults.has(entry.fault) || entry.commands.some((command) => commands.has(`c${command}`)));
-  if (!entries.length) return null;
+  // Earlier scripts of the same moment have only changed the host.
+  const typed = typedLines().filter((one) => ['fault', 'repair', 'command'].includes(fact.symbol) && timeOf(one) === fact.time).slice(-1);
+  if (!entries.length && !typed.length) return null;
   return (
     <p class="actions">
+      {typed.map((one) => (
+        <button key={one.script} aria-pressed={other.value?.withoutTyped === onOneLine(one)} onClick={() => void toggleTyped(one)}>
+          {t('page-without-typed', { text: onOneLine(one) })}
+        </button>
+      ))}
       {entries.map((entry) => (
         <button key={entry.index} aria-pressed={other.value?.without?.includes(entry) ?? false} onClick={() => void toggle(entry)}>
           {t('page-without', { line: String(entry.line), text: entry.text })}

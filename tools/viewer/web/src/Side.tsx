@@ -387,12 +387,13 @@ function Why({ run }: { run: Run }) {
       </h2>
       <Actions run={run} subject={subject} />
       {isFact && fact && <Switches run={run} fact={fact} />}
-      {subject.startsWith('t') && view.value !== 'placement' && <PlacementNote run={run} task={Number(subject.slice(1))} />}
-      {subject.startsWith('t') && <TaskDetails run={run} task={Number(subject.slice(1))} />}
       {host >= 0 && <HostDetails run={run} host={host} />}
       {host >= 0 && <HostTasks run={run} host={host} />}
       {!isFact && fact && <h3>{t('page-why')}</h3>}
       {fact ? isRoot ? <Consequences run={run} fact={fact} /> : <Chain run={run} fact={fact} /> : <p class="soft">{t('page-no-events')}</p>}
+      {/* On a laptop, there is room for the chain or for these. */}
+      {subject.startsWith('t') && view.value !== 'placement' && <PlacementNote run={run} task={Number(subject.slice(1))} />}
+      {subject.startsWith('t') && <TaskDetails run={run} task={Number(subject.slice(1))} />}
     </section>
   );
 }

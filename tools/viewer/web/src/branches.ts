@@ -14,7 +14,8 @@ export interface Branch {
 
 const all = storedSignal<Branch[]>('localStorage', 'swarm-sim.branches', []);
 
-const isSame = (one: unknown, other: unknown): boolean => JSON.stringify(one) === JSON.stringify(other);
+/** Compares objects of plain values, whatever the order of their keys. */
+const isSame = (one: object, other: object = {}): boolean => JSON.stringify(Object.entries(one).sort()) === JSON.stringify(Object.entries(other).sort());
 
 /** True if a session has all lines of an earlier one, so that nothing of that is lost. */
 export function continues(later: Session, earlier: Session): boolean {

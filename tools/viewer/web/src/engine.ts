@@ -105,6 +105,7 @@ export interface Entered {
   lines: Said[];
   at: string;
   acts: boolean;
+  edited: { file: string; text?: string } | null;
   prompt: { host: string | null; container: string | null };
 }
 
@@ -263,6 +264,20 @@ export function toggle(entry: Entry): Promise<void> {
     const answer = await ask<{ run: RunData }>({ ask: 'without', ...scenario.value, seed: session.value?.seed, entries, ...inLanguage() });
     if (answer) [other.value, view.value] = [{ run: new Run(answer.run), without }, 'hosts'];
     else if (problem.value !== t('page-server-gone')) problem.value = `${t('page-without-invalid')}\n${problem.value}`;
+  });
+}
+
+/** What the user has typed, on one line. */
+export const onOneLine = ({ script }: Typed): string => script.replace(/^\^C\n/, '').trim().replaceAll('\n', '; ');
+
+/** The same as `toggle`, for lines that were typed. */
+export function toggleTyped(left: Typed): Promise<void> {
+  return inTurn(async () => {
+    const [current, shown, withoutTyped] = [session.value, run.value, onOneLine(left)];
+    if (!current || !shown || other.value?.withoutTyped === withoutTyped) return void (other.value = null);
+    const add = current.typed.filter((one) => one !== left);
+    const answer = await ask<Answer>({ ask: 'run', ...current.base, seed: current.seed, add, until: `${shown.end / 1e6}s`, ...inLanguage() });
+    if (answer) [other.value, view.value] = [{ run: new Run(answer.run), withoutTyped }, 'hosts'];
   });
 }
 

@@ -1,10 +1,11 @@
 /** Lines that the user enters: when they run, and whether they become a part of the session. */
-import { effect, signal } from '@preact/signals';
+import { signal } from '@preact/signals';
 import type { Said } from './data';
-import { continueWith, enter, type Entered, inTurn, isServed, type Session, session, timeOf, type Typed, typeIntoServer } from './engine';
-import { react } from './reactions';
+import { continueWith, enter, type Entered, inTurn, isServed, problem, type Session, session, timeOf, type Typed, typeIntoServer } from './engine';
+import { edited, react } from './reactions';
 import { type Run, TYPING } from './run';
-import { heading, jump, now, playing, playTo, run } from './state';
+import { heading, jump, now, playing, playTo, run, seconds, veil } from './state';
+import { t } from './words';
 
 /** A script that begins with this does not wait for the line that runs, but interrupts it. */
 export const INTERRUPT = '^C\n';
@@ -19,10 +20,7 @@ interface Looks {
 
 export const looks = signal<Looks | null>(null);
 
-effect(() => {
-  void [now.value, session.value];
-  looks.value = null;
-});
+for (const source of [now, session]) source.subscribe(() => (looks.value = null));
 
 interface Options {
   /** Sees the lines first, and returns true if it has dealt with them. */
@@ -57,10 +55,12 @@ export function type(script: string, options: Options = {}): Promise<boolean> {
     const earlier = earlierLines(shown, current);
     const kept = current.typed.filter((one) => timeOf(one) <= now.value);
     const interrupts = earlier.isBusy && !waits;
-    const isPast = interrupts || (!waits && kept.length < current.typed.length);
+    const { begins = 0 } = veil.value;
+    const isEarly = !waits && now.value < begins;
+    const isPast = isEarly || interrupts || (!waits && kept.length < current.typed.length);
     if (isPast) playing.value = false;
 
-    const at = `${Math.ceil((waits ? Math.max(now.value, earlier.ended) : now.value) / 1_000) / 1_000}s`;
+    const at = `${Math.ceil((waits ? Math.max(now.value, earlier.ended, begins) : now.value) / 1_000) / 1_000}s`;
     const added = [...(seen?.moves ?? []), script].map((text, index): Typed => ({ at, script: interrupts && index === 0 ? INTERRUPT + text : text }));
     const entered = await enter({ ...current, typed: [...kept, ...added] });
     if (!entered) return false;
@@ -69,7 +69,12 @@ export function type(script: string, options: Options = {}): Promise<boolean> {
       const first = entered.lines[0];
       const hasMoved = entered.prompt.host !== first?.host || entered.prompt.container !== (seen?.prompt.container ?? null);
       looks.value = { lines: [...(seen?.lines ?? []), ...entered.lines], moves: [...(seen?.moves ?? []), ...(hasMoved ? [script] : [])], prompt: entered.prompt };
+      if (entered.edited) edited.value = { text: '', ...entered.edited };
       return true;
+    }
+    if (isEarly) {
+      problem.value = t('page-before-mission', { time: seconds(begins, 1) });
+      return false;
     }
 
     const typed = [...kept, ...added.map((one, index) => (index === added.length - 1 ? { ...one, at: entered.at } : one))];

@@ -4,11 +4,12 @@ import { endOfRow, type Entry } from './data';
 import { type Fact, type Line, type Run, stepAt } from './run';
 import { t } from './words';
 
-/** A run beside the one that is shown, with the name of its file or the entries that it lacks. With neither, it differs by its seed. */
+/** A run beside the one that is shown, with the name of its file, or the entries or the typed lines that it lacks. With none of them, it differs by its seed. */
 export interface Other {
   run: Run;
   file?: string;
   without?: Entry[];
+  withoutTyped?: string;
 }
 
 const VIEWS = ['hosts', 'loop', 'placement', 'network', 'raft'] as const;
@@ -22,6 +23,8 @@ export interface Veil {
   about?: boolean;
   /** The commands and events before this time. */
   before?: number;
+  /** Before this time, a learner can only look. */
+  begins?: number;
 }
 
 export const run = signal<Run | null>(null);
@@ -246,6 +249,7 @@ export function titleOf(shown: Run): string {
   const beside = other.value;
   const lines = beside?.without?.map((entry) => entry.line);
   if (lines) return shown === beside?.run ? t('page-without-title', { count: lines.length, lines: lines.join(', ') }) : t('page-full-run');
+  if (beside?.withoutTyped) return shown === beside.run ? t('page-without-typed', { text: beside.withoutTyped }) : t('page-full-run');
   if (beside?.file === undefined) return t('page-seed', { seed: String(shown.data.scenario.seed) });
   return shown === beside.run ? beside.file : shown.data.scenario.name;
 }

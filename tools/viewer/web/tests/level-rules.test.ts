@@ -5,8 +5,8 @@ import type { Batch, Course, Verdict } from '../src/levels/data';
 import { serve } from './program';
 import { ALSO_RIGHT, mutantsOf, type Name, NAMES, solution, wrongFor } from './reconcilers';
 
-/** The seeds of each level. Unless `LEVEL_SEEDS` is set, they are those of a learner's test. */
-const SEEDS = Number(process.env.LEVEL_SEEDS ?? 50);
+/** The seeds of each level for the right functions. `.ci/full` takes the 50 of a learner's test. */
+const SEEDS = Number(process.env.LEVEL_SEEDS ?? 12);
 
 const ANSWER_ALL = new Script('calls.map((line) => answerCall(line))');
 
@@ -64,7 +64,7 @@ test('a function that never scales down, or never repeats a stop, fails the last
   }
 });
 
-// `.ci/full` runs it.
+// `.ci/full` runs it. The mutants in the snapshot keep all rules: they wait a second longer, or lack a line that no case needs.
 test.runIf(process.env.LEVEL_MUTANTS)('no mutant of a solution fails a level and passes a later one', { timeout: 3_600_000 }, async () => {
   const survivors: string[] = [];
   for (const [index, name] of NAMES.entries()) {
@@ -73,5 +73,6 @@ test.runIf(process.env.LEVEL_MUTANTS)('no mutant of a solution fails a level and
       else for (const later of NAMES.slice(index + 1)) expect((await verdictOf(later, code)).passed, `${name}, ${later}: ${change}`).toBe(false);
     }
   }
+  console.log(`${survivors.length} of ${NAMES.flatMap(mutantsOf).length} mutants pass their own level.`);
   await expect(`${survivors.join('\n')}\n`).toMatchFileSnapshot('surviving-mutants.txt');
 });

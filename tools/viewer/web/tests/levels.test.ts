@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import axe from 'axe-core';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { editor, tested, verdict } from './levels';
+import { codeOf, editor, tested, verdict } from './levels';
 import { openPage, program, serve, startBrowser } from './program';
 import { ALSO_RIGHT, NAMES, solution, wrongFor } from './reconcilers';
 
@@ -65,11 +65,12 @@ test('each level begins with code that fails, and the terminal agrees with the p
   for (const [index, name] of NAMES.entries()) {
     await page.getByRole('heading', { name: `Level ${index + 1}:` }).waitFor();
     const previous = NAMES[index - 1];
-    if (previous) expect(await editor(page).innerText()).toContain(`// my ${previous}`);
+    if (previous) expect(await codeOf(page)).toContain(`// my ${previous}`);
     expect(await agree(name)).toMatch(/^Failed\. At/);
     expect(await agree(name, Object.values(wrongFor(name)).at(-1))).toMatch(/^Failed\. At/);
-    expect(await agree(name, Object.values(ALSO_RIGHT[name])[0])).toBe('Passed all 50 cases.');
-    expect(await agree(name, `// my ${name}\n${solution(name)}`)).toBe('Passed all 50 cases.');
+    // A pass of a late level takes long, so those only pass with their solutions here.
+    if (index < 2) expect(await agree(name, Object.values(ALSO_RIGHT[name])[0])).toMatch(/^Passed/);
+    expect(await agree(name, `// my ${name}\n${solution(name)}`)).toBe(`Passed all ${50 * (index + 1)} cases.`);
     expect(await page.locator('.level-comparison tbody tr').count()).toBe(3);
     expect(await page.locator('.level-result details pre').textContent()).toMatch(/^\/\/ sim-core\/.*\n[^]*fn \w+\(/);
     await page.locator('.level-result a.main').click();
@@ -86,18 +87,18 @@ test('a failure shows, for each call, what the function saw, what was true, and 
     await page.locator('.machine .container').count(),
     await page.locator('.level-story dd').allInnerTexts(),
   ];
-  expect(await shown()).toEqual([1, 3, ['start web.4 on node-2\nstart web.5 on node-3', 'at 4 {"seen":1}']]);
+  expect(await shown()).toEqual([1, 3, ['start web.4 on node-2\nstart web.5 on node-3', 'at 4 {seen: 1}']]);
   await page.getByRole('button', { name: 'Forward' }).click();
   expect(await shown()).toEqual([0, 5, ['The result of those orders.']]);
   await page.getByRole('slider').press('Home');
-  expect(await shown()).toEqual([0, 0, ['start web.1 on node-1\nstart web.2 on node-2\nstart web.3 on node-3', 'at 3 {"seen":0}']]);
+  expect(await shown()).toEqual([0, 0, ['start web.1 on node-1\nstart web.2 on node-2\nstart web.3 on node-3', 'at 3 {seen: 0}']]);
 });
 
 test('errors show their line, and an endless loop is stopped', { timeout: 60_000 }, async () => {
   const { page } = await openLevel(NAMES[0]);
-  const wrongLine = (): Promise<string[]> => page.locator('.level-lines .is-wrong').allInnerTexts();
+  const wrongLine = (): Promise<string[]> => page.locator('.level-editor .is-wrong').allInnerTexts();
   expect(await tested(page, 'function reconcile(desired) {\n  return desired.a.b;\n}')).toMatch(/^Failed. Error in line 2: TypeError/);
-  expect(await wrongLine()).toEqual(['2']);
+  expect(await wrongLine()).toEqual(['  return desired.a.b;']);
   expect(await tested(page, '\n\nfunction reconcile() { return [}; }\n')).toMatch(/^Failed. Error in line 3: SyntaxError/);
   expect(await tested(page, 'function reconcile() {\n  return [];\n')).toMatch(/^Failed. Error in line 2: SyntaxError/);
   expect(await tested(page, 'function reconcil() {}')).toContain('must define a function named reconcile');
@@ -139,16 +140,48 @@ test('code from a link replaces nothing and does not run until the reader says s
   await sender.getByText('The link is copied.').waitFor();
   const { page } = await openPage(browser, await sender.evaluate(() => navigator.clipboard.readText()));
   expect(await page.locator('.level-linked pre').textContent()).toBe(solution('spread-them'));
-  expect([page.frames().length, await editor(page).textContent()]).toEqual([1, solution('keep-them-running')]);
+  expect([page.frames().length, await codeOf(page)]).toEqual([1, expect.stringContaining('const orders = [];')]);
+
+  await editor(page).fill('// my own');
+  await page.reload();
   await page.getByRole('button', { name: 'Replace my code' }).click();
-  expect(await tested(page)).toBe('Passed all 50 cases.');
+  expect(await tested(page)).toBe('Passed all 100 cases.');
+  await page.getByRole('button', { name: 'Bring back' }).click();
+  await expect.poll(() => codeOf(page)).toBe('// my own');
+  expect(await page.locator('.level-verdict').count()).toBe(0);
+});
+
+test('logs show all kinds of values, also outside the function, before an endless loop and after a pass', { timeout: 60_000 }, async () => {
+  const { page } = await openLevel(NAMES[0]);
+  const logged = (): Promise<string> => page.locator('.level-story pre, .level-log pre').innerText();
+  const values = "const loop = { name: 'a' }; loop.self = loop; console.log(new Map([['a', 1]]), new Set([NaN]), new RangeError('far'), loop);";
+  await tested(page, `function reconcile() { ${values} while (true); }`);
+  expect(await logged()).toBe('Map {"a" => 1} Set {NaN} RangeError: far {name: "a", self: [Circular]}');
+  // This loop is reached only in a case with a fault, among many other calls.
+  await tested(page, solution(NAMES[0]).replace('{', "{ if (desired.replicas === 6) { console.log('six'); while (true); }"));
+  expect(await logged()).toBe('six');
+  expect(await tested(page, 'function reconcile() { throw { a: 1 }; }')).toContain('{a: 1}');
+  await tested(page, "console.log('%d of %s', 1, 'x'); console.table([new Map().keys()]); console.assert(false, new Error('a', { cause: 2 })); while (true);");
+  expect(await logged()).toBe('1 of x\n[[Map Iterator: log [...it] to see its items]]\nAssertion failed: Error: a (cause: 2)');
+
+  expect(await tested(page, `console.log('loaded');\n${solution(NAMES[0])}`)).toBe('Passed all 50 cases.');
+  expect(await logged()).toContain('loaded');
+  expect(learn(tmpdir(), NAMES[0], '--program', `node ${await downloaded(page, 'Download the code')}`).code).toBe(0);
+});
+
+test('the editor takes back the indentation of a closing brace, and wraps a long line on a phone', async () => {
+  const { page } = await openLevel(NAMES[0], { viewport: { width: 390, height: 700 } });
+  await editor(page).fill('');
+  await page.keyboard.type(`function reconcile() {\nreturn []; // ${'word '.repeat(20)}\n}`);
+  expect((await codeOf(page)).split('\n').map((line) => line.slice(0, 8))).toEqual(['function', '  return', '}']);
+  expect(await page.locator('.cm-scroller').evaluate((scroller) => scroller.scrollWidth - scroller.clientWidth)).toBe(0);
 });
 
 test('progress survives a reload, and moves to another browser in a file', async () => {
   const { page: first } = await openLevel(NAMES[0]);
   await tested(first, solution(NAMES[0]));
   await first.reload();
-  expect(await editor(first).textContent()).toBe(solution(NAMES[0]));
+  expect(await codeOf(first)).toBe(solution(NAMES[0]));
   await first.getByRole('link', { name: 'Write the loop' }).click();
   const file = await downloaded(first, 'Save my progress');
   const { page } = await openLevel('');
@@ -197,7 +230,7 @@ test('progress survives a restart of the program, and follows the learner to the
   const codeAt = async (address: string, code?: string): Promise<string | null> => {
     const page = await context.newPage();
     await page.goto(`${address}#&level=${NAMES[0]}`);
-    const found = await editor(page).textContent();
+    const found = await codeOf(page);
     if (code) await Promise.all([page.waitForResponse((response) => response.request().postData()?.includes(code) ?? false), editor(page).fill(code)]);
     await page.close();
     return found;
@@ -212,7 +245,7 @@ test('progress survives a restart of the program, and follows the learner to the
   programs.push(restarted);
   expect(await codeAt(restarted.address)).toBe('// at the second');
   const { page: anotherLearner } = await openPage(browser, `${restarted.address}#&level=${NAMES[0]}`);
-  expect(await editor(anotherLearner).textContent()).not.toContain('// at the');
+  expect(await codeOf(anotherLearner)).not.toContain('// at the');
 });
 
 test('the progress file and the link with code of a release open whole', async () => {

@@ -1,6 +1,7 @@
 /** Functions that learners might write: right ones that differ from the solutions, and typical wrong ones. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Script } from 'node:vm';
 
 export const NAMES = ['keep-them-running', 'spread-them', 'not-visible-yet', 'lost-or-late', 'a-silent-node', 'you-forget', 'a-new-version'] as const;
 export type Name = (typeof NAMES)[number];
@@ -59,13 +60,20 @@ const ASSIGNMENTS = `function reconcile(desired, observed, memory, now) {
   return tasks.filter((task) => !task.wanted || !listed(task)).map((task) => ({ ...task, action: task.wanted ? 'start' : 'stop' }));
 }`;
 
+/** Its names repeat after a restart. */
+const COUNTED_NAMES = changed('you-forget', '${now}-${orders.length}', '${(memory.count = (memory.count ?? 0) + 1)}');
+
 export const ALSO_RIGHT: Record<Name, Record<string, string>> = {
   'keep-them-running': { 'one at a time': ONE_AT_A_TIME, assignments: ASSIGNMENTS },
   'spread-them': { 'fixed slots': FIXED_SLOTS, assignments: ASSIGNMENTS },
   'not-visible-yet': { assignments: ASSIGNMENTS, 'fresh reports': FRESH_REPORTS },
   'lost-or-late': { assignments: ASSIGNMENTS, 'the last solution': solution('a-new-version') },
   'a-silent-node': { assignments: ASSIGNMENTS, 'the last solution': solution('a-new-version') },
-  'you-forget': { assignments: ASSIGNMENTS, 'the last solution': solution('a-new-version') },
+  'you-forget': {
+    assignments: ASSIGNMENTS,
+    'the last solution': solution('a-new-version'),
+    'counted names, told apart by their nodes': COUNTED_NAMES.replace('{ name }) => list.some((one) => one.name === name', '{ name, node }) => list.some((one) => one.name === name && (!node || one.node === node)'),
+  },
   'a-new-version': { assignments: ASSIGNMENTS, 'a longer timeout': solution('a-new-version').replaceAll('< 10', '< 13') },
 };
 
@@ -119,7 +127,10 @@ const TYPICAL: Record<Name, Record<string, string>> = {
   'not-visible-yet': { 'forgets no order': changed('not-visible-yet', 'isStart(order) !== has(listed, order)', 'true') },
   'lost-or-late': { 'fresh reports': FRESH_REPORTS, 'repeats only starts': changed('lost-or-late', 'return memory.pending;', "return [...pending.filter(({ action }) => action === 'start'), ...orders];") },
   'a-silent-node': { 'fixed slots': FIXED_SLOTS, 'starts on silent nodes': changed('a-silent-node', 'emptiest(nodes,', 'emptiest(observed.nodes,') },
-  'you-forget': { 'waits for all nodes': changed('you-forget', 'isEarly && ', '') },
+  'you-forget': {
+    'waits for all nodes': changed('you-forget', 'isEarly && ', ''),
+    'takes names from a counter': COUNTED_NAMES,
+  },
   'a-new-version': {
     'starts all new ones at once': changed('a-new-version', 'containers.length < limit && ', ''),
     'stops new ones first': changed('a-new-version', 'isOld(a) - isOld(b)', 'isOld(b) - isOld(a)'),
@@ -150,8 +161,16 @@ const MUTATIONS: [RegExp, string][] = [
   [/\.\.\.pending, /g, ''],
   [/\b10\b/g, '5'],
   [/\b10\b/g, '20'],
-  [/(?<=^ +)(?!const|return|\/\/)[\w.]+[( ].*;$/gm, ''],
+  [/(?<=^ +)(?!const|return|\/\/)\w[\w.]*[( ].*;$/gm, ''],
 ];
+
+function compiles(code: string): boolean {
+  try {
+    return Boolean(new Script(code));
+  } catch {
+    return false;
+  }
+}
 
 /** The solution of a level, each time with one small change outside of its comments. */
 export function mutantsOf(name: Name): { change: string; code: string }[] {
@@ -166,5 +185,5 @@ export function mutantsOf(name: Name): { change: string; code: string }[] {
       }
     }
   }
-  return mutants;
+  return mutants.filter(({ code }) => compiles(code));
 }

@@ -79,7 +79,7 @@ test('without a script, a sweep opens on its verdict, and says what the terminal
   expect(await page.locator('.r-lead').textContent()).toBe('No run meets all expectations.');
   expect(await page.locator('h2').allTextContents()).toEqual(['Results', 'Failed expectations', 'Charts', 'Worst runs', 'Assumptions', 'Not tested']);
   for (const selector of ['.r-verdict p', 'tr', 'pre', '.r-untested h3']) await expectInTerminal(page, selector, written.sweep);
-  expect(await page.locator('figure svg').count()).toBe(2);
+  expect(await page.locator('figure svg:visible').count()).toBe(2);
 });
 
 test('an incident opens the player at its moment, and the way back leads to the same place', async () => {
@@ -141,14 +141,15 @@ test('a recovery without an incident names its cause', async () => {
   expect(await page.locator('.r-entry').innerText()).toContain('Replicas were missing after worker-2 crashed.');
 });
 
-test.for(['en', 'ko'])('on a phone, the labels of charts in %s can be read, and neither overlap nor are cut off', async (language) => {
+test.for(['en', 'ko'])('on a phone, the labels of charts in %s fit the screen, can be read, and neither overlap nor are cut off', async (language) => {
   const { page } = await openPage(browser, report('retry-storm', '--lang', language), { viewport: { width: 390, height: 664 } });
-  const flaws = await page.locator('figure svg').evaluateAll((charts) =>
+  const flaws = await page.locator('figure svg:visible').evaluateAll((charts) =>
     charts.flatMap((chart) => {
       const frame = chart.getBoundingClientRect();
       const labels = [...chart.querySelectorAll('text')].map((text) => ({ words: text.textContent, box: text.getBoundingClientRect() }));
       const isFlawed = ({ box }: (typeof labels)[number], place: number): boolean =>
         box.height < 10 ||
+        frame.right > innerWidth ||
         box.left < frame.left ||
         box.right > frame.right ||
         labels.slice(0, place).some(({ box: other }) => box.left < other.right && other.left < box.right && box.top + 2 < other.bottom && other.top + 2 < box.bottom);

@@ -90,13 +90,13 @@ async function sharedLink(page: Page): Promise<string> {
   return link;
 }
 
-function printed<T>(...words: string[]): T {
+function printed(...words: string[]): unknown {
   const ran = spawnSync(program, [...words, '--format', 'json'], { cwd: newFolder(), maxBuffer: 1 << 28 });
   expect(ran.stderr.toString()).not.toContain('error');
-  return JSON.parse(ran.stdout.toString()) as T;
+  return JSON.parse(ran.stdout.toString());
 }
 
-const traceOf = (file: string): string => printed<{ hash: { trace: string } }>('run', file, '--no-advice', '--no-tie-check').hash.trace;
+const traceOf = (file: string): string => (printed('run', file, '--no-advice', '--no-tie-check') as { hash: { trace: string } }).hash.trace;
 const shownTrace = (page: Page): Promise<string | null> => page.locator('.page').getAttribute('data-trace');
 
 test('a node crashes in the middle of an update, and the other branch is still there after a reload', async () => {
@@ -117,6 +117,15 @@ test('a node crashes in the middle of an update, and the other branch is still t
   await page.locator('.branches').selectOption({ index: 1 });
   await expect.poll(() => shownTrace(page)).toBe(whole);
   expect(await page.locator('.branches').innerText()).toContain('18.0 s: crash worker2');
+});
+
+test('a typed fault can be left out, as one of the file can', async () => {
+  const page = await open(`${server.address}#10`);
+  await enter(page, 'crash worker2');
+  await toEnd(page);
+  await page.locator('.story').getByText('crash of worker2').first().click();
+  await page.getByRole('button', { name: /^Without .*crash worker2/ }).click();
+  await expect.poll(() => page.locator('.now').count()).toBeGreaterThan(1);
 });
 
 test('a line that has waited for the prompt is replaced by one that is entered just before it', async () => {
@@ -141,6 +150,9 @@ test('looking at the past changes nothing, and an action runs on the host that w
   await page.goto(page.url().replace(/#[\d.]*/, '#8'));
   await expect.poll(() => clock(page)).toBe(8);
   expect(await enter(page, 'docker service ps web')).toContain('nginx:1.26');
+  await enter(page, 'for i in 1 2; do docker service ls; done');
+  await enter(page, 'nano notes.txt');
+  await press(page, 'Discard');
   await page.locator('.hosttabs').getByRole('button', { name: 'worker1' }).click();
   await settled(page);
   expect(await enter(page, 'docker ps')).toMatch(/^worker1\$/);
@@ -193,6 +205,10 @@ test('a pasted tutorial follows Undo and outlasts a reload', async () => {
   expect(await next()).toBe('docker node ls');
   await press(page, 'Undo');
   await expect.poll(next).toBe('docker swarm init');
+
+  await enter(page, 'Another tutorial lists the services:\n\n```\ndocker service ls\n```');
+  await expect.poll(() => page.locator('.pasted textarea').last().inputValue()).toBe('docker service ls');
+  expect(await next()).toBe('docker swarm init');
 });
 
 async function openGoal(name: string, page?: Page): Promise<Page> {
@@ -210,7 +226,7 @@ async function passes(page: Page): Promise<boolean> {
   return (await page.locator('.mission .seen.right').count()) > 0;
 }
 
-const passesAsFile = (file: string): boolean => printed<{ passed: boolean }>('learn', '--check', file).passed;
+const passesAsFile = (file: string): boolean => (printed('learn', '--check', file) as { passed: boolean }).passed;
 
 test('Check keeps an `exit`, the saved file can be handed in, and a new start can be undone', { timeout: 90_000 }, async () => {
   const page = await openGoal('a-lone-container');
@@ -224,6 +240,23 @@ test('Check keeps an `exit`, the saved file can be handed in, and a new start ca
   await press(page, 'Start again');
   await press(page, 'Undo');
   await expect.poll(() => shownTrace(page)).toBe(solved);
+});
+
+test('before a mission begins, a learner can only look, and a file with an earlier line is not marked', { timeout: 90_000 }, async () => {
+  const page = await openGoal('desired-state');
+  const [begins, untouched] = [await clock(page), await shownTrace(page)];
+  await move(page, -2);
+  expect(await enter(page, 'docker service ls')).toContain('REPLICAS');
+  await enter(page, 'docker service scale web=4 batch=0');
+  await page.getByRole('alert').getByText('you can only look').waitFor();
+  expect(await shownTrace(page)).toBe(untouched);
+
+  await move(page, 2);
+  await enter(page, 'docker service scale web=4 batch=0');
+  const file = await saved(page);
+  expect(passesAsFile(file)).toBe(true);
+  writeFileSync(file, readFileSync(file, 'utf8').replace(new RegExp(`at: "?${begins}s"?(?=,?\\s+script: "?docker service scale)`), `at: ${begins - 1}s`));
+  expect(JSON.stringify(printed('learn', '--check', file))).toContain('before the mission begins');
 });
 
 test('the ids of another seed count, and a failed command is named', { timeout: 90_000 }, async () => {

@@ -152,7 +152,7 @@ test('all levels are played in WebAssembly, with the verdicts of the program', {
     await page.getByRole('heading', { name: `Level ${index + 1}:` }).waitFor({ timeout: 60_000 });
     const inTerminal = spawnSync(program, ['learn', name, '--lang', 'en', '--program', `node ${file}`], { encoding: 'utf8' }).stdout;
     expect(await tested(page)).toBe(inTerminal.split('\n\n')[0]?.replaceAll('\n', ' '));
-    expect(await tested(page, solution(name))).toBe('Passed all 50 cases.');
+    expect(await tested(page, solution(name))).toBe(`Passed all ${50 * (index + 1)} cases.`);
     writeFileSync(file, execFileSync(program, ['learn', name, '--answers']));
     await page.locator('.level-result a.main').click();
   }

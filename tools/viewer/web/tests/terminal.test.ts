@@ -204,9 +204,9 @@ test('buttons type their lines; Undo and typing in the past take lines back', as
   await settled(page);
   expect((await lines(page)).at(-1)).toBe('manager-1$ crash worker-3');
   await page.getByRole('slider', { name: 'Time' }).click({ position: { x: 60, y: 20 } });
-  await enter(page, 'docker service ls');
-  await page.keyboard.press('End');
-  expect((await lines(page)).slice(1)).toEqual(['manager-1$ docker service ls']);
+  await enter(page, 'docker service scale -d web=3');
+  await page.locator('.dock').press('End');
+  expect((await lines(page)).slice(1)).toEqual(['manager-1$ docker service scale -d web=3']);
   expect(errors).toEqual([]);
 });
 

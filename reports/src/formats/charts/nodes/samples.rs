@@ -6,7 +6,7 @@ use sim_core::kernel::SimTime;
 use sim_core::metrics::time_series::NodeSample;
 
 use crate::analysis::available_nodes::obstacle;
-use crate::formats::charts::panel::COLUMNS;
+use crate::formats::charts::layout::COLUMNS;
 use crate::formats::charts::steps::periods;
 use crate::say;
 use crate::wording::locale::Locale;

@@ -3,6 +3,7 @@ use clap::{Arg, ArgAction, Command};
 use sim_core::kernel::SortIndirect;
 
 use super::problem::{command_names, leaf};
+use super::summaries::summary;
 use super::with_parser;
 
 /// The words that name the innermost command of a line, such as `service create`. Empty if the first one is unknown.
@@ -39,7 +40,9 @@ pub fn usage(words: &[String]) -> String {
         let mut text = format!("Usage:  {}\n", synopsis(&path, command, !flags.is_empty()));
         if !commands.is_empty() {
             text += "\nCommands:\n";
-            text.extend(commands.iter().map(|name| format!("  {name}\n")));
+            for name in commands {
+                text += &format!("  {name:<12}{}\n", summary(path.trim(), name).unwrap_or_default());
+            }
         }
         if !flags.is_empty() {
             text += "\nOptions:\n";

@@ -48,7 +48,7 @@ pub(super) fn test(
         help: "its command is run by the system's shell, from the current folder",
     })?;
     let mut test = Test::new(level, CASES);
-bar.set_length(test.cases());
+    bar.set_length(test.cases());
     loop {
         if let Some(verdict) = test.verdict() {
             return Ok(verdict.clone());

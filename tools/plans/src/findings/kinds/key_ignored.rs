@@ -1,5 +1,6 @@
 //! Docker ignores a key of the file.
 use from_stack::words::{list, plain};
+use sim_core::model::constraint::label_name;
 use sim_core::model::spec::ContainerOptions;
 use stacks::Stack;
 
@@ -51,7 +52,29 @@ pub(in crate::findings) fn rule(services: &[ConfiguredService<'_>]) -> Vec<Findi
         };
         keys.iter().filter(|(name, _)| name == service.key).filter_map(finding).collect::<Vec<_>>()
     };
-    services.iter().flat_map(of_service).collect()
+    services.iter().flat_map(of_service).chain(services.iter().flat_map(of_preferences)).collect()
+}
+
+/// Reports the placement preferences that name no label.
+fn of_preferences(service: &ConfiguredService<'_>) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    for preference in service.after.task.placement.iter().flat_map(|placement| &placement.preferences) {
+        let is_label =
+            ["node.labels.", "engine.labels."].iter().any(|prefix| label_name(preference, prefix).is_some());
+        if !is_label {
+            let text = claim(
+                format!("Swarm ignores `spread: {}` of {}", plain(preference), service.name),
+                ": it only spreads over `node.labels.NAME` and `engine.labels.NAME`.",
+            );
+            findings.push(
+                service
+                    .finding(&KIND, text, &[])
+                    .at_keys(&["deploy", "placement", "preferences"])
+                    .about(preference),
+            );
+        }
+    }
+    findings
 }
 
 /// The level and the consequence of an ignored `key`. `None` if it is not worth a finding. `is_added` says that this

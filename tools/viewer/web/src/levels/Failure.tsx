@@ -86,10 +86,10 @@ function Events({ steps, show }: { steps: Step[]; show: (index: number) => void 
   );
 }
 
-export function FailureView({ failure: { steps, step: failed }, options }: { failure: Failed; options: SceneOptions }) {
+export function FailureView({ failure: { steps, step: failed, loadingLog = [] }, options }: { failure: Failed; options: SceneOptions }) {
   const index = useSignal(failed);
   const step = steps[index.value];
-  if (!step) return null;
+  if (!step) return loadingLog.length ? <div class="level-log"><pre tabIndex={0}>{loadingLog.join('\n')}</pre></div> : null;
   const show = (next: number): void => void (index.value = next);
   const [isResult, clock] = [index.value > failed, t('essay-clock', { seconds: step.now })];
   return (

@@ -47,8 +47,13 @@ function Task({ level: { texts }, number }: { level: Level; number: number }) {
 function Hints({ level: { name, texts, solution } }: { level: Level }) {
   const given = progress.value[name]?.hints ?? 0;
   const count = texts.hints.length;
+  const section = useRef<HTMLElement>(null);
+  const showNext = (): void => {
+    note(name, { hints: given + 1 });
+    requestAnimationFrame(() => section.current?.scrollIntoView({ block: 'nearest' }));
+  };
   return (
-    <section class="level-hints">
+    <section class="level-hints" ref={section}>
       <div aria-live="polite">
         {texts.hints.slice(0, given).map((hint, place) => (
           <p key={place}>
@@ -58,7 +63,7 @@ function Hints({ level: { name, texts, solution } }: { level: Level }) {
         {given > count && <pre tabIndex={0}>{solution}</pre>}
       </div>
       <p class="essay-actions">
-        <Button label={t(given < count ? 'level-page-hint' : 'level-page-solution')} isOff={given > count} onClick={() => note(name, { hints: given + 1 })} />
+        <Button label={t(given < count ? 'level-page-hint' : 'level-page-solution')} isOff={given > count} onClick={showNext} />
       </p>
     </section>
   );

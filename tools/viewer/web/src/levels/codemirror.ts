@@ -40,7 +40,8 @@ export function createEditor(parent: HTMLElement, doc: string, { onChange, onTes
     },
     markLine(line) {
       const start = line !== null && line >= 1 && line <= view.state.doc.lines ? view.state.doc.line(line).from : null;
-      if (start === null) return view.dispatch({ effects: marks.reconfigure([]) });
+      view.dispatch({ effects: marks.reconfigure([]) });
+      if (start === null) return;
       const mark = Decoration.set(Decoration.line({ class: 'is-wrong' }).range(start));
       view.dispatch({ effects: [marks.reconfigure(EditorView.decorations.of((shown) => (shown.state.doc.length >= start ? mark : Decoration.none))), EditorView.scrollIntoView(start)] });
     },

@@ -77,6 +77,8 @@ export interface Failed {
   step: number;
   /** Empty if the code could not be loaded. */
   steps: Step[];
+  /** What such code has logged. */
+  loadingLog?: string[];
 }
 
 export type Verdict = Passed | Failed;

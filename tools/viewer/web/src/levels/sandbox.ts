@@ -13,13 +13,24 @@ const [LOG_LINES_MAX, LOG_WIDTH_MAX] = [20, 400];
 /** Why code cannot be called. */
 export type LoadError = { kind: 'no-sandbox' | 'no-function' | 'stuck' } | { kind: 'error'; message: string; line: number };
 
-/** Precedes the code on its first line, and keeps what it logs outside of its function. */
-const PRELUDE = `globalThis.loggedAtLoad = []; for (const name of ['log', 'info', 'warn', 'error', 'debug']) console[name] = (...values) => void (loggedAtLoad.length < 20 && loggedAtLoad.push(values));`;
+/** Precedes the code on its first line. What the code logs outside of its function is kept for the first call, and sent at once, since loading may never end. */
+const PRELUDE = 'globalThis.loggedAtLoad = captureLogs((line) => postMessage(line)).log;';
 
-/** Follows the code, so that its lines keep their numbers. It gets a port, says whether it has a function, and answers each call. Each logged line is sent at once, since the call may never end. */
+/**
+ * Follows the code, so that its lines keep their numbers. It gets a port, says whether it has a function, and answers calls. A message
+ * costs more than a call, so answers are collected for a moment. Only `oneByOne` sends each answer and logged line at once.
+ */
 const LISTENER = `
 addEventListener('message', ({ ports: [port] }) => {
-  port.onmessage = ({ data }) => data.forEach((line) => port.postMessage(answerCall(line, (logged) => port.postMessage([logged]))));
+  port.onmessage = ({ data: { calls, oneByOne } }) => {
+    let [answers, sent] = [[], performance.now()];
+    for (const [index, line] of calls.entries()) {
+      answers.push(answerCall(line, (logged) => oneByOne && port.postMessage(logged)));
+      if (!oneByOne && index + 1 < calls.length && performance.now() < sent + 50) continue;
+      port.postMessage(answers);
+      [answers, sent] = [[], performance.now()];
+    }
+  };
   port.postMessage(typeof reconcile === 'function');
 });`;
 
@@ -27,13 +38,19 @@ export class Sandbox {
   private readonly frame = document.createElement('iframe');
   private readonly calls = new MessageChannel();
   private readonly errors = new MessageChannel();
+  /** What the code has logged while it was loaded. */
+  readonly loadingLog: string[] = [];
 
   /** Resolves when the code can be called, or with the reason why it cannot. */
   load(code: string, answerCall: string): Promise<LoadError | null> {
     return new Promise((resolve) => {
       let timer = window.setTimeout(() => resolve({ kind: 'no-sandbox' }), FRAME_PATIENCE_MS);
       this.calls.port1.onmessage = ({ data }) => resolve(data === true ? null : { kind: 'no-function' });
-      this.errors.port1.onmessage = ({ data }: MessageEvent<{ message: string; line: number } | null>) => {
+      this.errors.port1.onmessage = ({ data }: MessageEvent<{ message: string; line: number } | string | null>) => {
+        if (typeof data === 'string') {
+          if (this.loadingLog.length < LOG_LINES_MAX) this.loadingLog.push(data.slice(0, LOG_WIDTH_MAX));
+          return;
+        }
         clearTimeout(timer);
         // An unclosed bracket is noticed only in what follows the code.
         const lastLine = code.trimEnd().split('\n').length;
@@ -48,23 +65,29 @@ export class Sandbox {
     });
   }
 
-  /** The answers to some calls. If one does not come in time, the last says so, and no more calls are answered. */
-  answer(calls: string[]): Promise<string[]> {
+  /**
+   * The answers to some calls. If one does not come in time, no more calls are answered. With `oneByOne`, the last answer then says so.
+   * Without it, the result is null, since it is not known which call that was.
+   */
+  answer(calls: string[], oneByOne: boolean): Promise<string[] | null> {
     return new Promise((resolve) => {
       const answers: string[] = [];
       let [timer, log] = [0, [] as string[]];
       const wait = (): void => {
         clearTimeout(timer);
-        if (answers.length < calls.length) timer = window.setTimeout(() => resolve([...answers, JSON.stringify({ timeout: true, log })]), PATIENCE_MS);
-        else resolve([...answers]);
+        if (answers.length >= calls.length) resolve(answers.slice(0, calls.length));
+        else timer = window.setTimeout(() => resolve(oneByOne ? [...answers, JSON.stringify({ timeout: true, log })] : null), PATIENCE_MS);
       };
       this.calls.port1.onmessage = ({ data }: MessageEvent<unknown>) => {
-        if (Array.isArray(data)) return void (log.length < LOG_LINES_MAX && log.push(String(data[0]).slice(0, LOG_WIDTH_MAX)));
+        if (!Array.isArray(data)) {
+          if (log.length < LOG_LINES_MAX) log.push(String(data).slice(0, LOG_WIDTH_MAX));
+          return;
+        }
         log = [];
-        answers.push(typeof data === 'string' && data.length <= ANSWER_LENGTH_MAX ? data : '{"error":"the result is larger than 1 MiB"}');
+        for (const answer of data) answers.push(typeof answer === 'string' && answer.length <= ANSWER_LENGTH_MAX ? answer : '{"error":"the result is larger than 1 MiB"}');
         wait();
       };
-      this.calls.port1.postMessage(calls);
+      this.calls.port1.postMessage({ calls, oneByOne });
       wait();
     });
   }

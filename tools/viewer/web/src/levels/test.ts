@@ -13,17 +13,25 @@ function notLoaded(error: LoadError): Failed {
 
 /** Null if the engine has a problem, which it then shows, or if `onProgress` returns false. */
 export async function testCode(course: Course, level: string, code: string, onProgress: (batch: Batch) => boolean): Promise<Verdict | null> {
-  const sandbox = new Sandbox();
+  let sandbox = new Sandbox();
   try {
     // The engine is asked first. If its program has been stopped, the sandbox would not load either.
     const question = { ask: 'test', id: Math.random().toString(36).slice(2), ...inLanguage() };
     let answer = await ask<Batch | { verdict: Verdict }>({ ...question, level });
     const error = answer && (await sandbox.load(code, course.answer_call));
-    if (error) return notLoaded(error);
+    if (error) return { ...notLoaded(error), loadingLog: sandbox.loadingLog };
 
     while (answer && 'calls' in answer) {
       if (!onProgress(answer)) return null;
-      answer = await ask({ ...question, answers: await sandbox.answer(answer.calls) });
+      let answers = await sandbox.answer(answer.calls, answer.calls.length === 1);
+      if (!answers) {
+        // A fresh sandbox finds the call that does not return.
+        sandbox.close();
+        sandbox = new Sandbox();
+        await sandbox.load(code, course.answer_call);
+        answers = await sandbox.answer(answer.calls, true);
+      }
+      answer = await ask({ ...question, answers });
     }
     return answer?.verdict ?? null;
   } finally {

@@ -225,9 +225,10 @@ effect(() => {
   const [open, shown, base] = [current.value, part.value, session.value?.base];
   if (open && shown) {
     if (base) ofMissions.add(placeOf(base));
-    hidden = { base, before: open.hides_past ? (shown === 'steps' ? open.opening : open.goal.opening).begins : 0 };
+    const { begins } = shown === 'steps' ? open.opening : open.goal.opening;
+    hidden = { base, before: open.hides_past ? begins : 0 };
     // What Kubernetes does lies minutes ahead of the session.
-    veil.value = { future: !isCompared.value, about: true, before: hidden.before };
+    veil.value = { future: !isCompared.value, about: true, before: hidden.before, begins };
   } else {
     veil.value = hidden.before && base === hidden.base ? { about: true, before: hidden.before } : {};
   }

@@ -33,8 +33,12 @@ export async function listCommands(text: string): Promise<boolean> {
   if (!text.includes('\n') || isServed.value || mission.value) return false;
   const question = { ask: 'extract', ...scenario.value, seed: session.value?.seed, at: `${Math.ceil(now.value / 1_000)}ms`, pasted: text, ...inLanguage() };
   const commands = (await ask<{ commands: PastedCommand[] | null }>(question))?.commands;
-  if (commands) [pasted.value, mission.value, turn.value] = [{ commands, runs: [] }, null, 'lesson'];
-  return Boolean(commands);
+  if (!commands) return false;
+
+  // An open list may have the user's corrections.
+  const list = pasted.value ?? { commands: [], runs: [] };
+  [pasted.value, mission.value, turn.value] = [{ ...list, commands: [...list.commands, ...commands] }, null, 'lesson'];
+  return true;
 }
 
 export function changeCommand(index: number, change: Partial<PastedCommand>): void {
