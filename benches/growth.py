@@ -117,6 +117,13 @@ def crash_loop(seconds: int) -> Json:
     return scenario(timeline, images={"app": {"exit": {"code": 1, "after": "1s"}}})
 
 
+def releases(count: int) -> Json:
+    """Each release of the only replica costs requests, so each is a cause to check."""
+    updates = [docker(f"service update -d --image app:{n + 1} web", 30 + 60 * n) for n in range(count)]
+    create = docker("service create -d --name web -p 80:80 app:0")
+    return scenario([create, traffic("web:80", 2, 60 * count), *updates])
+
+
 def requests(count: int) -> Command:
     crash = {"at": "25s", "fault": {"crash": "worker-2"}}
     create = docker("service create --name web --replicas 8 -p 80:80 app")
@@ -247,6 +254,8 @@ LOADS = [
     Load("stack-keys", 400, stack_keys),
     Load("why", 400, lambda seconds: ({"s.yaml": crash_loop(seconds)}, ["why", "s.yaml", "web", *ONE_RUN])),
     Load("report", 200, lambda seconds: run(crash_loop(seconds), "--report", "report", "--force")),
+    Load("releases", 6, lambda count: run(releases(count))),
+    Load("report-of-releases", 10, lambda count: run(releases(count), "--report", "report", "--force")),
     Load("plan", 3, plan),
     Load("plan-on-a-dump", 20, plan_on_a_dump),
     Load("plan-beside-services", 50, plan_beside_services),

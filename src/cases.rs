@@ -5,7 +5,7 @@
 //!
 //! They are also proptest strategies: `harness.run(&case.scenario())?`. Shrinking takes one run per attempt, and proptest stops
 //! after four attempts per configured case. With fewer than 100 cases, raise `max_shrink_iters`.
-//! `check` always runs the same cases, whereas proptest draws new ones.
+//! `check` repeats its cases and is guided by your claims, whereas proptest draws new ones blindly.
 //!
 //! ```
 //! use proptest::prelude::*;
@@ -23,6 +23,21 @@
 //!
 //! To see what happened in a failing case, save it as `case.yaml`, and run `swarm-sim run case.yaml`. The program does not have your
 //! claims, controllers or policy, and lists those that the file needs as not tested. To replay the case with them, load it with [`scenario::read`](crate::scenario::read).
+//!
+//! # The guided search
+//!
+//! `check` keeps the moments at which a run has reached something new: a claim that holds [sometimes](Harness::sometimes), several at once,
+//! or a new combination of an update, a missing leader, a Down node, a drained node and a starting task. From forks of those moments, it tries
+//! further steps. [`Coverage::situations`] says what was reached. [`Harness::when`] does a step of your own at such a moment.
+//!
+//! The cases run on all cores, with the same result for any number of them. These variables change a `check`:
+//!
+//! | variable | meaning |
+//! |---|---|
+//! | `SWARM_SIM_SEED` | the seed of the first case and of the search; default 0 |
+//! | `SWARM_SIM_RUNS` | the number of cases, in place of `runs` |
+//! | `SWARM_SIM_TIME` | a time such as `10m`, after which no further cases begin; alone, it lifts the limit on their number |
+//! | `RAYON_NUM_THREADS` | the number of threads |
 //!
 //! # Your own controller
 //!
@@ -69,7 +84,10 @@ mod check;
 mod controllers;
 mod generate;
 mod greedy;
+mod search;
+mod search_around;
 mod shrink;
+mod space;
 mod text;
 
 use std::ops::RangeInclusive;
@@ -77,18 +95,16 @@ use std::ops::RangeInclusive;
 use proptest::prelude::any;
 use proptest::strategy::{NewTree, Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
-use scenarios::runner::NoRunObserver;
-use storms::around::{Ending, Exercise, StepKind, StepObserver, Tally};
 
 #[doc(inline)]
-pub use storms::around::{CommandKind, Exercised, FaultKind};
+pub use storms::around::{CommandKind, Exercised, FaultKind, Situations};
 
 pub use self::around::{CaseAround, CaseAroundTree, CasesAround};
 pub use self::case::ClusterCase;
 use self::check::Check;
 pub use self::check::{CheckFailure, Coverage};
 pub use self::shrink::ClusterCaseTree;
-use crate::{Cluster, Harness, SimDuration, secs};
+use crate::{Harness, SimDuration, secs};
 
 /// An option that some services get.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -178,7 +194,7 @@ pub struct ClusterCases {
     service_options: Vec<ServiceOption>,
     spares_managers: bool,
     has_lasting_faults: bool,
-    runs: u64,
+    runs: usize,
     is_strict: bool,
     settle_time: SimDuration,
 }
@@ -254,7 +270,7 @@ impl ClusterCases {
         ClusterCases { replicas: validated("replicas", count, 0), ..self }
     }
 
-    /// The number of commands and faults, which come 0 to 30 s apart. Default `0..=8`. There are none if no kind of command
+    /// The number of commands and faults, which come 0 to 30 s apart, or as the search aims them. Default `0..=8`. There are none if no kind of command
     /// or fault can apply.
     #[must_use]
     pub fn steps(self, count: RangeInclusive<u32>) -> Self {
@@ -293,14 +309,14 @@ impl ClusterCases {
         ClusterCases { has_lasting_faults: !are_repaired, ..self }
     }
 
-    /// How many cases [`check`](Self::check) runs. Default 256.
+    /// How many cases [`check`](Self::check) runs, unless the [environment](self#the-guided-search) says otherwise. Default 256.
     ///
     /// # Panics
     /// If it is zero.
     #[must_use]
     pub fn runs(self, count: u32) -> Self {
         assert!(count > 0, "the number of runs must be at least 1");
-        ClusterCases { runs: count.into(), ..self }
+        ClusterCases { runs: count as usize, ..self }
     }
 
     /// Lets [`check`](Self::check) fail if its cases have left anything [untested](Coverage::untested).
@@ -322,41 +338,19 @@ impl ClusterCases {
         generate::case(self, seed)
     }
 
-    /// Runs the cases of the seeds from 0 on, and shrinks the first one that fails.
+    /// Runs the cases of the seeds from 0 on, adds steps where they have [reached something new](self#the-guided-search), and shrinks the first
+    /// case that fails.
     ///
     /// # Errors
     /// The first failure with its scenario file, or else a claim that should hold sometimes and did in no case, or else
     /// what a [strict](Self::strict) check has not tested.
     pub fn check(&self, harness: &Harness) -> Result<Coverage, CheckFailure> {
-        let mut check = Check::new(harness, false)?;
+        let check = Check::new(harness, false)?;
         let wants_faults = !self.faults.is_empty() && *self.steps.end() > 0;
-        if wants_faults && !(0..check::RUNS).any(|seed| self.case(seed).has_fault()) {
+        if wants_faults && !(0..check::RUNS as u64).any(|seed| self.case(seed).has_fault()) {
             return Err(Check::without_faults(&self.faults));
         }
-        let mut tally = Tally::default();
-        for case in (0..self.runs).map(|seed| self.case(seed)) {
-            let mut steps = StepObserver::new(case.planned_steps());
-            let mut end = Ending::default();
-            let mut look = |swarm: &Cluster| end = check::ending(swarm);
-            if let Err(failed) = check.run(&case.scenario(), &mut steps, &mut look) {
-                let simpler = |case: &ClusterCase| shrink::simplifications(case, self);
-                let (case, failed) = check.shrink((case, failed), simpler, |check, case| {
-                    check.run(&case.scenario(), &mut NoRunObserver, &mut |_| ())
-                });
-                return Err(failed.in_file(&case.to_string(), harness));
-            }
-            tally.add(Exercise { steps, end });
-        }
-        let mut kinds =
-            if *self.steps.end() > 0 { StepKind::all(&self.faults, &self.commands) } else { Vec::new() };
-        // By default, zones are lost only where there are some to lose.
-        let zone_outage = StepKind::Fault(FaultKind::ZoneOutage);
-        kinds.retain(|kind| {
-            *kind != zone_outage || self.names_faults || self.zones > 1 && !self.spares_managers
-        });
-        let untested = tally.unreached(&kinds, harness.has_policy());
-        let fails_if_untested = self.is_strict || tally.reaches_nothing(&kinds);
-        check.finish(format!("{} generated cases", self.runs), tally.exercised, untested, fails_if_untested)
+        check::on_all_cores(self.runs, |budget| search::check(self, check, budget))
     }
 }
 

@@ -155,7 +155,7 @@ pub use scenarios::cluster::{
     Machine, NodeStatus, NotConverged, NotReached, QueryError, Requests, RunFailure, Service, ServiceStatus,
     TaskStatus, millis, secs,
 };
-pub use scenarios::{ManagerCondition, Scenario, ScenarioErrors, ScenarioOptions};
+pub use scenarios::{ManagerCondition, NotSaved, Scenario, ScenarioErrors, ScenarioOptions};
 pub use sim_core::kernel::{SimDuration, SimTime};
 pub use sim_core::model::{Availability, NodeRole, NodeState, TaskState, UpdateState};
 #[doc(inline)]

@@ -9,7 +9,9 @@
 //!   [`Cluster::facts_since`] what has happened.
 //! - [`Cluster::add_invariant`] checks your own claim after every event, and [`ClusterBuilder::checked`] the built-in
 //!   invariants of Raft and Swarm.
+//! - [`Cluster::to_scenario`] writes the run so far as a scenario file.
 //! - [`ClusterBuilder::policy`] places tasks by your own rules, and [`Harness`] runs scenario files with them.
+mod added;
 mod builder;
 mod closure;
 mod command;
@@ -27,6 +29,8 @@ mod requests;
 mod resident;
 mod service;
 mod status;
+mod status_cache;
+mod trigger;
 
 use std::fmt;
 use std::sync::{Arc, Mutex};
@@ -38,13 +42,15 @@ use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::metrics::{Measurement, ObjectIndex};
 use sim_core::model::setup::{Stimulus, TimelineEntry, Traffic};
 pub use sim_core::model::{Availability, Fact, NodeRole, NodeState, TaskState};
-use sim_core::model::{FactRecord, HostId, TrafficId};
+use sim_core::model::{CommandId, FactRecord, HostId, TrafficId};
+use sim_core::policy::SharedPolicy;
 use sim_core::record::{Keep, Recorder, Recording};
 use sim_core::traffic::Tally;
 use sim_core::{Observer, Simulation, Store, View};
 
+pub use self::added::AddedEntry;
 pub use self::builder::{ClusterBuilder, Machine};
-pub(crate) use self::command::ANSWER_TIMEOUT;
+pub(crate) use self::command::{ANSWER_TIMEOUT, local_client};
 pub use self::command::{CommandFailure, CommandOutput};
 use self::controller::Controllers;
 pub(crate) use self::controller::without_replayed_commands;
@@ -58,6 +64,8 @@ pub use self::requests::Requests;
 pub use self::resident::Controller;
 pub use self::service::Service;
 pub use self::status::{NodeStatus, ServiceStatus, TaskStatus};
+use self::status_cache::StatusCache;
+use self::trigger::Triggers;
 use crate::specs::commands_of;
 
 /// A span of whole seconds.
@@ -86,6 +94,11 @@ pub struct Cluster {
     invariants: Invariants,
     controllers: Controllers,
     processes: Processes,
+    triggers: Triggers,
+    statuses: StatusCache,
+    /// What [`Cluster::to_scenario`] needs besides the set-up: the placement policy, and the standard input of commands.
+    pub(crate) policy: Option<SharedPolicy>,
+    pub(crate) inputs: Vec<(CommandId, String)>,
     /// In the run of a harness: the services that were asked for while they did not exist.
     missed: Option<Arc<Mutex<SortedSet<String>>>>,
     /// The sources of [`Cluster::send`] whose requests come from a service.
@@ -201,6 +214,10 @@ impl Cluster {
             invariants: Invariants::default(),
             controllers: Controllers::default(),
             processes: Processes::default(),
+            triggers: Triggers::default(),
+            statuses: StatusCache::default(),
+            policy: None,
+            inputs: Vec::new(),
             missed: None,
             senders: Vec::new(),
             converged: SimTime::ZERO,

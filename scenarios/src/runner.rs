@@ -230,7 +230,7 @@ impl Harness {
                 &controllers_text(cluster.controller_logs(), CONTROLLER_LINES_MAX, Locale::ENGLISH)
                     .to_string();
         }
-        let unreached = reached.into_iter().find(|(_, has_held)| !has_held);
+        let unreached = reached.into_iter().find(|(_, held)| !held.has_held());
 
         // A controller that always fails, or that its interrupt has missed, has not been put to the test.
         let is_of_controller = |entry: &&Untested| {
@@ -262,7 +262,9 @@ impl Harness {
         }
         let run = |observer: &mut dyn RunObserver| {
             let cluster = self.start_with(scenario, self.looks_at_every_instant());
-            RunState::on(cluster, scenario, RunOptions::default()).into_trial(observer, |_, _| ())
+            RunState::on(cluster, scenario, RunOptions::default())
+                .without_state_hashes()
+                .into_trial(observer, |_, _| ())
         };
         let mut trial = run(observer);
         if self.runs_twice

@@ -1,24 +1,22 @@
 //! Faults and commands around a scenario or a stack of the user.
 use std::fmt;
-use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
 use std::sync::{Arc, OnceLock};
 
 use proptest::prelude::any;
 use proptest::strategy::{NewTree, Strategy, ValueTree};
 use proptest::test_runner::TestRunner;
-use scenarios::runner::{NoRunObserver, RunObserver};
+use scenarios::runner::{self, RunOptions};
 use sim_core::kernel::Stream;
-use storms::around::{
-    Base, Bounds, Case, Changes, ControllerOutcome, CrashPoints, Ending, Exercise, Forks, Outcome,
-    Properties, Window, coverage, expectation_lines, is_vacuous, search, simpler, untested,
-};
+use storms::around::{Base, Bounds, Case, Properties, simpler};
 
-use super::check::{self, Check, Failed};
 use super::greedy::Greedy;
-use super::{CheckFailure, ClusterCases, CommandKind, Coverage, FaultKind, controllers};
+use super::search_around::with_recovery_time;
+use super::{
+    CheckFailure, ClusterCases, CommandKind, Coverage, FaultKind, check, controllers, search_around,
+};
 use crate::file::{ReadError, ScenarioFile};
-use crate::{Cluster, Harness, RunFailure, Scenario, ScenarioErrors};
+use crate::{Harness, RunFailure, Scenario, ScenarioErrors};
 
 impl ClusterCases {
     /// Cases that add faults and commands to a scenario file, a scenario of the library, or a stack file. It is found as by
@@ -64,7 +62,7 @@ pub struct CasesAround {
     file: ScenarioFile,
     bounds: Bounds,
     properties: Properties,
-    runs: u64,
+    runs: usize,
     is_strict: bool,
     base: OnceLock<Arc<Base>>,
 }
@@ -192,14 +190,14 @@ impl CasesAround {
         self.with(|cases| cases.properties = Properties::Survival)
     }
 
-    /// How many cases [`check`](Self::check) runs at most. Default 256.
+    /// How many cases [`check`](Self::check) runs at most, unless the [environment](super#the-guided-search) says otherwise. Default 256.
     ///
     /// # Panics
     /// If it is zero.
     #[must_use]
     pub fn runs(self, count: u32) -> Self {
         assert!(count > 0, "the number of runs must be at least 1");
-        CasesAround { runs: count.into(), ..self }
+        CasesAround { runs: count as usize, ..self }
     }
 
     /// Lets [`check`](Self::check) fail if its cases have left anything [untested](Coverage::untested).
@@ -209,7 +207,7 @@ impl CasesAround {
     }
 
     /// Runs the scenario itself, then with each single step, then with a crash of the leader after each Raft commit and of a
-    /// task's host after each change of the task, then with pairs, and so on. The first case that fails is reduced to the fewest
+    /// task's host after each change of the task, then with the further steps of the [guided search](super#the-guided-search). The first case that fails is reduced to the fewest
     /// steps.
     ///
     /// With a [process](Harness::process), the faults are aimed at that instead: see the module [`controller`](crate::controller).
@@ -218,165 +216,19 @@ impl CasesAround {
     /// The first failure with its scenario file, or else a claim that should hold sometimes and did in no case, or else
     /// what a [strict](Self::strict) check has not tested.
     pub fn check(&self, harness: &Harness) -> Result<Coverage, CheckFailure> {
-        if harness.has_processes() {
-            return controllers::check(
-                &self.base_with(harness)?,
+        check::on_all_cores(self.runs, |budget| {
+            if harness.has_processes() {
+                return controllers::check(&self.base_with(harness)?, harness, budget, self.is_strict);
+            }
+            let base = Base::clone(self.base()).with_start(harness.begin());
+            search_around::check(
+                &base.with_looks(&harness.controller_intervals()),
                 harness,
-                self.runs as usize,
+                budget,
                 self.is_strict,
-            );
-        }
-        let base =
-            &Base::clone(self.base()).with_start(harness.begin()).with_looks(&harness.controller_intervals());
-        let mut first = None;
-        let without_faults = Case::default();
-        let mut check = Check::new(harness, !base.read(&base.text(&without_faults)).expectations.is_empty())?;
-        let mut has_fault =
-            base.next(&without_faults, &without_faults.moments(base)).any(|case| case.has_fault());
-        let mut changes = Changes::default();
-        let reference = run_case(base, &mut check, without_faults, &mut changes)
-            .map_err(|failure| reduce(base, &mut check, *failure, &[], 0))?;
-        let points = CrashPoints::new(base, changes);
-        let mut forks = Forks::new(base, Some(harness));
-        let mut passed = Vec::new();
-        let mut run = |case: Case| {
-            first.is_none().then_some(())?;
-            has_fault |= case.has_fault();
-            let result = match pass_as_fork(base, &mut forks, &mut check, &case) {
-                Some(exercise) => {
-                    let controllers = ControllerOutcome::default();
-                    Ok(Outcome {
-                        moments: case.moments(base),
-                        broken: Vec::new(),
-                        case,
-                        exercise,
-                        controllers,
-                    })
-                }
-                None => run_with_steps(base, &mut check, case),
-            };
-            let outcome = result.map_err(|failure| first = Some(*failure)).ok()?;
-            passed.push(outcome.case.clone());
-            Some(outcome)
-        };
-        let runs = self.runs as usize;
-        let report = search(base, reference, &points, 1, runs, &mut |cases| {
-            cases.into_iter().filter_map(&mut run).collect()
-        });
-        match first {
-            Some(first) => Err(reduce(base, &mut check, first, &passed, runs / 2)),
-            None if !report.has_tried_anything() => {
-                Err(RunFailure::NothingToCheck("the bounds leave no fault or command to try".to_owned())
-                    .into())
-            }
-            None if !self.bounds.faults.is_empty() && !has_fault => {
-                Err(Check::without_faults(&self.bounds.faults))
-            }
-            None => {
-                let untested = untested(base, &report, harness.has_policy());
-                let fails_if_untested = self.is_strict || is_vacuous(base, &report, &untested);
-                check.finish(coverage(&report), report.tally.exercised, untested, fails_if_untested)
-            }
-        }
+            )
+        })
     }
-}
-
-/// Reduces a failing case to the fewest steps, and finds the window of a single step with at most so many `runs`.
-fn reduce(
-    base: &Base,
-    check: &mut Check<'_>,
-    first: (Case, Failed),
-    passed: &[Case],
-    runs: usize,
-) -> CheckFailure {
-    let run = |check: &mut Check<'_>, case: &mut Case| {
-        run_text(base, check, case, &mut NoRunObserver, &mut |_, _| ())
-    };
-    let (case, failed) = check.shrink(first, |case| simpler(base, case), run);
-    let mut does_harm = |mut moved: Case| match run(check, &mut moved) {
-        Ok(()) => Some(false),
-        Err(other) => other.is_like(&failed).then_some(true),
-    };
-    let known = passed.iter().map(|case| (case, Some(false)));
-    let window =
-        if case.is_aimed_single() { Window::measure(base, &case, known, runs, &mut does_harm) } else { None };
-    // After another failure, nobody has looked whether the services recover in less time.
-    let is_of_expectations = matches!(failed.failure, RunFailure::Expectations(_));
-    let case = if is_of_expectations { case } else { with_recovery_time(base, case) };
-    let mut failure = failed.in_file(&base.text(&case), check.harness);
-    failure.window = window.filter(|_| failure.scenario.is_some()).map(Box::new);
-    failure
-}
-
-/// What a case has exercised, if it can start from a fork, and passes. Otherwise the run of its text decides, and reports any panic.
-fn pass_as_fork(base: &Base, forks: &mut Forks<'_>, check: &mut Check<'_>, case: &Case) -> Option<Exercise> {
-    let mut steps = case.step_observer(base);
-    let trial = catch_unwind(AssertUnwindSafe(|| Some(forks.fork(case)?.run.finish_trial(&mut steps))));
-    let trial = trial.ok().flatten().filter(|trial| trial.failure.is_none())?;
-    let end = check::ending(&trial.cluster);
-    check.judge(|_| trial, &mut |_| ()).ok()?;
-    Some(Exercise { steps, end })
-}
-
-/// Like [`run_case`], and follows the steps of the case.
-fn run_with_steps(base: &Base, check: &mut Check<'_>, case: Case) -> Result<Outcome, Box<(Case, Failed)>> {
-    let mut steps = case.step_observer(base);
-    let mut outcome = run_case(base, check, case, &mut steps)?;
-    outcome.exercise.steps = steps;
-    Ok(outcome)
-}
-
-/// Runs a case from its text, and collects the moments for further steps.
-fn run_case(
-    base: &Base,
-    check: &mut Check<'_>,
-    mut case: Case,
-    observer: &mut dyn RunObserver,
-) -> Result<Outcome, Box<(Case, Failed)>> {
-    let mut moments = case.moments(base);
-    let mut end = Ending::default();
-    let mut collect = |swarm: &Cluster, scenario: &Scenario| {
-        swarm.facts().iter().for_each(|record| moments.add(record));
-        end = check::ending(swarm).with_untested(swarm.untested(), &expectation_lines(scenario));
-    };
-    match run_text(base, check, &mut case, observer, &mut collect) {
-        Ok(()) => Ok(Outcome {
-            case,
-            broken: Vec::new(),
-            moments,
-            exercise: Exercise { end, ..Exercise::default() },
-            controllers: ControllerOutcome::default(),
-        }),
-        Err(failed) => Err(Box::new((case, failed))),
-    }
-}
-
-/// The case with all the time that services get to recover, if they are expected to.
-fn with_recovery_time(base: &Base, case: Case) -> Case {
-    (0..base.survival.len()).find_map(|need| base.with_long_timeout(&case, need)).unwrap_or(case)
-}
-
-/// If a service has not recovered, the case gets much more time, and runs again.
-fn run_text(
-    base: &Base,
-    check: &mut Check<'_>,
-    case: &mut Case,
-    observer: &mut dyn RunObserver,
-    look: &mut dyn FnMut(&Cluster, &Scenario),
-) -> Result<(), Failed> {
-    let scenario = base.read(&base.text(case));
-    let outcome = check.run(&scenario, observer, &mut |swarm| look(swarm, &scenario));
-    let Err(Failed { failure: RunFailure::Expectations(failed), .. }) = &outcome else { return outcome };
-    let mut broken = scenario
-        .expectations
-        .iter()
-        .enumerate()
-        .filter(|(_, expectation)| failed.iter().any(|unmet| unmet.at == expectation.at));
-    let Some(longer) = broken.find_map(|(index, _)| base.with_long_timeout(case, index)) else {
-        return outcome;
-    };
-    *case = longer;
-    check.run(&base.read(&base.text(case)), &mut NoRunObserver, &mut |_| ())
 }
 
 /// A scenario with some more steps. `Display` and `Debug` print it as a scenario file.
@@ -446,7 +298,9 @@ impl Strategy for CasesAround {
         let mut case = Case::default();
         let mut random = Stream::named(any::<u64>().new_tree(runner)?.current(), "case-around");
         for _ in 0..=random.below(self.bounds.steps as u64) {
-            let mut next: Vec<Case> = base.next(&case, &base.run(&case).moments).collect();
+            let mut moments = case.moments(&base);
+            runner::run(&base.read(&base.text(&case)), RunOptions::default(), &mut moments);
+            let mut next: Vec<Case> = base.next(&case, &moments).collect();
             if !next.is_empty() {
                 case = next.swap_remove(random.below(next.len() as u64) as usize);
             }

@@ -1,8 +1,11 @@
 //! A generated case as plain data.
-use storms::around::StepKind;
+use storms::around::{Move, StepKind};
 
 use super::{CommandKind, FaultKind, ServiceOption};
-use crate::{Availability, Scenario, ScenarioOptions, SimDuration};
+use crate::{Availability, Scenario, ScenarioOptions, SimDuration, SimTime};
+
+/// The time of the first step, by which all services exist: each is created 30 ms after the one before.
+pub(super) const FIRST_STEP: SimTime = SimTime::from_secs(5);
 
 /// What a slow link can add in each direction: from a delay that only changes the order of events to one that misses heartbeats.
 pub(super) const DELAYS: [&str; 4] = ["100ms", "500ms", "2s", "5s"];
@@ -74,7 +77,7 @@ impl Service {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) struct Step {
     /// Time since the step before.
-    pub(super) pause_secs: u32,
+    pub(super) pause: SimDuration,
     pub(super) action: Action,
 }
 
@@ -115,6 +118,17 @@ pub(super) enum Action {
 }
 
 impl Action {
+    pub(super) fn to_move(self) -> Move {
+        let target = match self {
+            Action::HostFault { host, .. }
+            | Action::SlowLink { host, .. }
+            | Action::NodeCommand { host, .. } => host,
+            Action::ZoneOutage { zone, .. } => zone as usize,
+            Action::KillTask { service, .. } | Action::ServiceCommand { service, .. } => service,
+        };
+        Move { kind: self.kind(), target }
+    }
+
     pub(super) fn kind(self) -> StepKind {
         match self {
             Action::HostFault { kind, .. } => StepKind::Fault(kind),
@@ -145,6 +159,14 @@ impl ClusterCase {
     #[must_use]
     pub fn step_count(&self) -> usize {
         self.steps.len()
+    }
+
+    /// Its steps, each with its time.
+    pub(super) fn timed_actions(&self) -> impl Iterator<Item = (SimTime, Action)> {
+        self.steps.iter().scan(FIRST_STEP, |at, step| {
+            *at += step.pause;
+            Some((*at, step.action))
+        })
     }
 
     pub(super) fn has_fault(&self) -> bool {

@@ -4,21 +4,22 @@ use std::fmt;
 use std::mem::discriminant;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
+use rayon::ThreadPoolBuilder;
+use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use reports::formats::controllers::{CONTROLLER_LINES_MAX, controllers_text};
 use reports::locale::Locale;
 use reports::plural;
 use scenarios::cluster::Trial;
 use scenarios::edit;
-use scenarios::runner::RunObserver;
 use serde_json::Map;
-use storms::around::{Ending, Window};
+use storms::around::{Base, Budget, CaseObserver, Ending, Exercise, Situation, Window};
 
-use super::{Exercised, FaultKind};
+use super::{Exercised, FaultKind, Situations};
 use crate::scenario::Untested;
-use crate::{Cluster, Harness, QueryError, RunFailure, Scenario, SimTime, secs};
+use crate::{Harness, QueryError, RunFailure, SimTime, secs};
 
 /// How many cases are run by default, as in proptest.
-pub(super) const RUNS: u64 = 256;
+pub(super) const RUNS: usize = 256;
 
 /// What a search has tried without a failure. It prints as `no failure in 256 generated cases`, followed by lines
 /// on what they have exercised, and on what they have not tested.
@@ -31,6 +32,8 @@ pub struct Coverage {
     pub reached: BTreeMap<String, u64>,
     /// What the cases have exercised.
     pub exercised: Exercised,
+    /// Which situations they have reached, and which never. Empty after a search of [processes](Harness::process).
+    pub situations: Situations,
     /// What no case has tested. It fails a strict check, and one that has tested nothing.
     pub untested: Vec<Untested>,
     tried: String,
@@ -44,6 +47,9 @@ impl fmt::Display for Coverage {
         }
         self.reached.iter().try_for_each(|(name, runs)| write!(f, "; `{name}` held in {runs}"))?;
         write!(f, "\n{}", self.exercised)?;
+        if self.situations != Situations::default() {
+            write!(f, "\n{}", self.situations)?;
+        }
         self.untested.iter().try_for_each(|entry| write!(f, "\nNot tested: {entry}"))
     }
 }
@@ -87,6 +93,14 @@ impl fmt::Debug for CheckFailure {
 
 impl std::error::Error for CheckFailure {}
 
+impl CheckFailure {
+    /// Adds the variables that repeat the search, if it has any.
+    pub(super) fn repeated_by(mut self, variables: Option<String>) -> Self {
+        self.remarks.extend(variables.map(|variables| format!("To repeat this search, set {variables}\n")));
+        self
+    }
+}
+
 impl From<RunFailure> for CheckFailure {
     fn from(failure: RunFailure) -> Self {
         CheckFailure { failure: Box::new(failure), scenario: None, window: None, remarks: String::new() }
@@ -102,8 +116,8 @@ pub(super) struct Failed {
 
 impl Failed {
     /// A smaller case counts only if it fails for the same reason.
-    pub(super) fn is_like(&self, other: &Failed) -> bool {
-        match (&self.failure, &other.failure) {
+    pub(super) fn is_like(&self, other: &RunFailure) -> bool {
+        match (&self.failure, other) {
             (RunFailure::Invariant(failure), RunFailure::Invariant(other)) => {
                 failure.invariant == other.invariant
             }
@@ -154,11 +168,90 @@ fn is_mistake_of_test(failure: &RunFailure) -> bool {
     matches!(failure, RunFailure::UnknownName(_) | RunFailure::NothingToCheck(_) | RunFailure::Controller(_))
 }
 
-/// What the cluster at the end of a case says about its run.
-pub(super) fn ending(swarm: &Cluster) -> Ending {
-    let mut ending = Ending::of(swarm.objects());
-    ending.controllers = swarm.effective_controllers();
-    ending
+/// Makes a search with a thread for each core, and with the budget of the environment, or else so many runs.
+pub(super) fn on_all_cores(
+    runs: usize,
+    search: impl FnOnce(Budget) -> Result<Coverage, CheckFailure> + Send,
+) -> Result<Coverage, CheckFailure> {
+    let budget = Budget::from_environment(runs).map_err(RunFailure::NothingToCheck)?;
+    // What threads print goes to the test that has started them, so each search starts its own.
+    ThreadPoolBuilder::new().build().expect("threads can be started").install(|| search(budget))
+}
+
+/// Calls code of the user, whose panic is a failure.
+pub(super) fn attempt<T>(run: impl FnOnce() -> T) -> Result<T, Failed> {
+    catch_unwind(AssertUnwindSafe(run)).map_err(|panic| {
+        let text =
+            panic.downcast_ref::<String>().map(String::as_str).or(panic.downcast_ref::<&str>().copied());
+        Failed { failure: RunFailure::Panic(text.unwrap_or_default().to_owned()), trial: None }
+    })
+}
+
+/// The trial, if it has passed.
+pub(super) fn judged(mut trial: Trial) -> Result<Trial, Failed> {
+    match trial.failure.take() {
+        None => Ok(trial),
+        Some(failure) => Err(Failed { failure, trial: Some(Box::new(trial)) }),
+    }
+}
+
+/// Takes the first simpler case that fails alike, until there is none.
+pub(super) fn shrink_failure<T: Send>(
+    mut smallest: (T, Failed),
+    simpler: impl Fn(&T) -> Vec<T>,
+    run: impl Fn(&mut T) -> Result<(), Failed> + Sync,
+) -> (T, Failed) {
+    while !is_mistake_of_test(&smallest.1.failure) {
+        let failure = &smallest.1.failure;
+        let failing = simpler(&smallest.0).into_par_iter().find_map_first(|mut case| {
+            let failed = run(&mut case).err().filter(|candidate| candidate.is_like(failure))?;
+            Some((case, failed))
+        });
+        let Some(smaller) = failing else { break };
+        smallest = smaller;
+    }
+    smallest
+}
+
+/// What a search keeps of a run that has passed.
+pub(super) struct Passed {
+    pub(super) sightings: Sightings,
+    pub(super) exercise: Exercise,
+    pub(super) situations: Vec<Situation>,
+}
+
+impl Passed {
+    /// `base` is the scenario around which the search goes, if there is one.
+    pub(super) fn of(trial: &Trial, observer: CaseObserver, base: Option<&Base>) -> Self {
+        let of_file = || base.into_iter().flat_map(|base| base.hint_periods(&trial.judgements));
+        let hints = of_file().chain(trial.reached.iter().map(|(_, held)| held));
+        let situations = observer.situations(hints, trial.cluster.now());
+        let mut end = Ending::of(trial.cluster.objects()).with_hints(of_file());
+        end.controllers = trial.cluster.effective_controllers();
+        Passed {
+            sightings: Sightings::of(trial),
+            exercise: Exercise { steps: observer.steps, end },
+            situations,
+        }
+    }
+}
+
+/// What one run adds to the questions that only all runs together can answer.
+pub(super) struct Sightings {
+    /// For each claim that should hold sometimes, whether it has.
+    reached: Vec<(String, bool)>,
+    absent: Vec<(String, QueryError)>,
+    present: Vec<String>,
+}
+
+impl Sightings {
+    pub(super) fn of(trial: &Trial) -> Self {
+        Sightings {
+            reached: trial.reached.iter().map(|(name, held)| (name.clone(), held.has_held())).collect(),
+            absent: trial.absent.clone(),
+            present: trial.cluster.objects().services().map(|(_, service)| service.name.clone()).collect(),
+        }
+    }
 }
 
 /// The runs so far.
@@ -197,53 +290,14 @@ impl<'a> Check<'a> {
         RunFailure::NothingToCheck(reason).into()
     }
 
-    /// Runs a case with an observer, and shows its cluster to a function.
-    pub(super) fn run(
-        &mut self,
-        scenario: &Scenario,
-        observer: &mut dyn RunObserver,
-        look: &mut dyn FnMut(&Cluster),
-    ) -> Result<(), Failed> {
-        self.judge(|harness| harness.observed_trial(scenario, observer), look)
-    }
-
-    /// Like [`Check::run`], with a function that makes the run.
-    pub(super) fn judge(
-        &mut self,
-        run: impl FnOnce(&Harness) -> Trial,
-        look: &mut dyn FnMut(&Cluster),
-    ) -> Result<(), Failed> {
-        let mut trial = catch_unwind(AssertUnwindSafe(|| run(self.harness))).map_err(|panic| {
-            let text =
-                panic.downcast_ref::<String>().map(String::as_str).or(panic.downcast_ref::<&str>().copied());
-            Failed { failure: RunFailure::Panic(text.unwrap_or_default().to_owned()), trial: None }
-        })?;
-        look(&trial.cluster);
+    /// Counts a run.
+    pub(super) fn count(&mut self, Sightings { reached, absent, present }: Sightings) {
         self.runs += 1;
-        for (place, (name, has_held)) in trial.reached.drain(..).enumerate() {
+        for (place, (name, has_held)) in reached.into_iter().enumerate() {
             *self.reached.entry((place, name)).or_default() += u64::from(has_held);
         }
-        self.absent.extend(trial.absent.drain(..));
-        self.present.extend(trial.cluster.objects().services().map(|(_, service)| service.name.clone()));
-        trial.failure.take().map_or(Ok(()), |failure| Err(Failed { failure, trial: Some(Box::new(trial)) }))
-    }
-
-    /// Takes the first simpler case that fails alike, until there is none.
-    pub(super) fn shrink<T>(
-        &mut self,
-        mut smallest: (T, Failed),
-        simpler: impl Fn(&T) -> Vec<T>,
-        run: impl Fn(&mut Self, &mut T) -> Result<(), Failed>,
-    ) -> (T, Failed) {
-        while !is_mistake_of_test(&smallest.1.failure) {
-            let failing = simpler(&smallest.0).into_iter().find_map(|mut case| {
-                let failed = run(self, &mut case).err().filter(|candidate| candidate.is_like(&smallest.1))?;
-                Some((case, failed))
-            });
-            let Some(smaller) = failing else { break };
-            smallest = smaller;
-        }
-        smallest
+        self.absent.extend(absent);
+        self.present.extend(present);
     }
 
     /// All cases have passed. `tried` says which they were.
@@ -251,6 +305,7 @@ impl<'a> Check<'a> {
         self,
         tried: String,
         exercised: Exercised,
+        situations: Situations,
         untested: Vec<Untested>,
         fails_if_untested: bool,
     ) -> Result<Coverage, CheckFailure> {
@@ -265,6 +320,7 @@ impl<'a> Check<'a> {
                 runs: self.runs,
                 reached: self.reached.into_iter().map(|((_, name), runs)| (name, runs)).collect(),
                 exercised,
+                situations,
                 untested,
                 tried,
             }),

@@ -1,33 +1,37 @@
 //! The search around a scenario for a harness whose controllers are processes.
+use rayon::iter::{IntoParallelIterator, ParallelIterator};
 use storms::around::{
-    Base, Case, ControllerOutcome, Ending, Exercise, Outcome, coverage, search_controllers,
+    Base, Budget, Case, ControllerOutcome, Ending, Exercise, Outcome, coverage, search_controllers,
 };
 
-use super::check::{Check, Failed};
+use super::check::{Check, Failed, Sightings, attempt, judged};
 use super::{CheckFailure, Coverage};
 use crate::{Harness, RunFailure};
 
 pub(super) fn check(
     base: &Base,
     harness: &Harness,
-    runs: usize,
+    budget: Budget,
     is_strict: bool,
 ) -> Result<Coverage, CheckFailure> {
     let expectations = base.read(&base.text(&Case::default())).expectations.len();
     let mut check = Check::new(harness, expectations > 0)?;
     // The first failure of each case. One that does not repeat itself may pass the next time.
     let mut failures: Vec<(Case, Failed)> = Vec::new();
-    let mut run = |case: Case| {
-        let (outcome, failed) = run_case(base, &mut check, case);
-        failures.extend(failed.map(|failed| (outcome.case.clone(), failed)));
-        outcome
+    let mut run = |cases: Vec<Case>| {
+        let results: Vec<_> = cases.into_par_iter().map(|case| run_case(base, harness, case)).collect();
+        let mut outcomes = Vec::new();
+        for (outcome, sightings, failed) in results {
+            sightings.into_iter().for_each(|sightings| check.count(sightings));
+            failures.extend(failed.map(|failed| (outcome.case.clone(), failed)));
+            outcomes.push(outcome);
+        }
+        outcomes
     };
-    let reference = run(Case::default());
+    let reference = run(vec![Case::default()]).remove(0);
     // All claims together are one more property.
     let properties = expectations + usize::from(harness.checks_anything());
-    let report = search_controllers(base, reference, properties, runs, &mut |cases| {
-        cases.into_iter().map(&mut run).collect()
-    });
+    let report = search_controllers(base, reference, properties, budget, &mut run);
     let controllers = report.controllers.clone().unwrap_or_default();
     let decisive = match (controllers.defect, report.found.first()) {
         (Some((case, _)), _) => Some(case),
@@ -44,30 +48,37 @@ pub(super) fn check(
         let faults = base.words(&case).into_iter().map(|fault| format!("The fault: {fault}\n"));
         let caveats = controllers.untested.iter().map(|entry| format!("Not tested: {entry}\n"));
         failure.remarks = faults.chain([failure.remarks]).chain(caveats).collect();
-        return Err(failure);
+        return Err(failure.repeated_by(report.to_repeat));
     }
     if !report.has_tried_anything() {
         let reason = "the controllers get no time to recover from a fault: expect something two ticks later";
         return Err(RunFailure::NothingToCheck(reason.to_owned()).into());
     }
     let fails_if_untested = is_strict || controllers.untested.iter().any(|entry| base.has_no_effect(entry));
-    check.finish(coverage(&report), report.tally.exercised, controllers.untested, fails_if_untested)
+    check.finish(
+        coverage(&report),
+        report.tally.exercised,
+        report.situations,
+        controllers.untested,
+        fails_if_untested,
+    )
 }
 
 /// The outcome of a case, in which the claims and all other failures count as the property after the expectations.
-fn run_case(base: &Base, check: &mut Check<'_>, case: Case) -> (Outcome, Option<Failed>) {
+fn run_case(base: &Base, harness: &Harness, case: Case) -> (Outcome, Option<Sightings>, Option<Failed>) {
     let scenario = base.read(&base.text(&case));
-    let mut steps = case.step_observer(base);
-    let (mut controllers, mut end) = Default::default();
-    let run = |harness: &Harness| {
-        let trial = harness.observed_trial(&scenario, &mut steps);
+    let mut steps = case.observer(base).steps;
+    let trial = attempt(|| harness.observed_trial(&scenario, &mut steps));
+    let (mut controllers, mut end, mut sightings) = Default::default();
+    if let Ok(trial) = &trial {
         let (facts, hash) = (trial.cluster.facts(), trial.cluster.simulation().trace_hash());
         controllers =
             ControllerOutcome::new(trial.cluster.controller_logs().to_vec(), &scenario.setup, facts, hash);
         end = Ending::of(trial.cluster.objects());
-        trial
-    };
-    let failed = check.judge(run, &mut |_| ()).err();
+        sightings = Some(Sightings::of(trial));
+    }
+
+    let failed = trial.and_then(judged).err();
     let expectations = &scenario.expectations;
     let broken = match failed.as_ref().map(|failed| &failed.failure) {
         None => Vec::new(),
@@ -79,5 +90,5 @@ fn run_case(base: &Base, check: &mut Check<'_>, case: Case) -> (Outcome, Option<
         Some(_) => vec![expectations.len()],
     };
     let exercise = Exercise { steps, end };
-    (Outcome { moments: case.moments(base), case, broken, exercise, controllers }, failed)
+    (Outcome { case, broken, situations: Vec::new(), exercise, controllers }, sightings, failed)
 }

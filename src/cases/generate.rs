@@ -1,12 +1,12 @@
 //! Draws a case from a seed. What `ClusterCases::new` lacks takes no random number there, so that its cases never change.
-use std::ops::RangeInclusive;
+use std::ops::{Range, RangeInclusive};
 
 use sim_core::kernel::Stream;
 
 use super::case::{Action, ClusterCase, DELAYS, Host, Service, Step};
 use super::text::{VERSIONS, flags};
 use super::{ClusterCases, CommandKind, FaultKind, ServiceOption};
-use crate::Availability;
+use crate::{Availability, secs};
 
 const PAUSE_SECS: RangeInclusive<u32> = 0..=30;
 const LASTS_SECS: RangeInclusive<u32> = 1..=60;
@@ -37,7 +37,7 @@ pub(super) fn case(limits: &ClusterCases, seed: u64) -> ClusterCase {
         let mut actions = actions(&case, limits, random);
         if !actions.is_empty() {
             let action = actions.swap_remove(index_below(actions.len(), random));
-            case.steps.push(Step { pause_secs: within(&PAUSE_SECS, random), action });
+            case.steps.push(Step { pause: secs(within(&PAUSE_SECS, random).into()), action });
         }
     }
     case
@@ -93,12 +93,42 @@ fn service(limits: &ClusterCases, random: &mut Stream) -> Service {
 
 /// One action of each kind that is allowed and has a target.
 fn actions(case: &ClusterCase, limits: &ClusterCases, random: &mut Stream) -> Vec<Action> {
-    let first_target = if limits.spares_managers { case.manager_count() } else { 0 };
-    let targets = case.hosts.len() - first_target;
-    let host = (targets > 0).then(|| first_target + index_below(targets, random));
+    let hosts = target_hosts(case, limits);
+    let host = (!hosts.is_empty()).then(|| hosts.start + index_below(hosts.len(), random));
     let service = index_below(case.services.len(), random);
+    actions_on(case, limits, (host, service), &LASTS_SECS, random)
+}
+
+/// One action of each kind for each of its targets. Most last long enough for the managers to notice.
+pub(super) fn all_actions(case: &ClusterCase, limits: &ClusterCases, random: &mut Stream) -> Vec<Action> {
+    let longest = *LASTS_SECS.end();
+    let lasts = if random.below(4) == 0 { LASTS_SECS } else { longest..=longest };
+    let mut hosts = target_hosts(case, limits);
+    let mut all = Vec::new();
+    for number in 0..hosts.len().max(case.services.len()) {
+        let targets = (hosts.next(), number % case.services.len());
+        all.extend(actions_on(case, limits, targets, &lasts, random));
+    }
+    all.sort_by_key(|action| action.to_move());
+    all.dedup_by_key(|action| action.to_move());
+    all
+}
+
+/// The indices of the hosts that steps may hit.
+fn target_hosts(case: &ClusterCase, limits: &ClusterCases) -> Range<usize> {
+    (if limits.spares_managers { case.manager_count() } else { 0 })..case.hosts.len()
+}
+
+/// One action of each kind that is allowed and can hit this host or this service.
+fn actions_on(
+    case: &ClusterCase,
+    limits: &ClusterCases,
+    (host, service): (Option<usize>, usize),
+    lasts_secs: &RangeInclusive<u32>,
+    random: &mut Stream,
+) -> Vec<Action> {
     let slot = within(&(1..=case.services[service].replicas.max(1)), random);
-    let lasts_secs = within(&LASTS_SECS, random);
+    let lasts_secs = within(lasts_secs, random);
     let replicas = within(&limits.replicas, random);
     let lasts_secs = (!limits.has_lasting_faults || random.below(4) > 0).then_some(lasts_secs);
     let version = if limits.commands.contains(&CommandKind::NewImage) {

@@ -4,7 +4,7 @@ use proptest::strategy::ValueTree;
 use super::case::{Action, ClusterCase, Host, Step};
 use super::greedy::Greedy;
 use super::{ClusterCases, CommandKind, FaultKind};
-use crate::Availability;
+use crate::{Availability, SimDuration, secs};
 
 /// The shrinking state of a [`ClusterCase`].
 #[derive(Clone, Debug)]
@@ -86,8 +86,8 @@ pub(super) fn simplifications(case: &ClusterCase, limits: &ClusterCases) -> Vec<
                 add(&|case| rename_zone(case, zone, unused));
             }
         }
-        for pause_secs in lower(step.pause_secs, 0) {
-            add(&|case| case.steps[index].pause_secs = pause_secs);
+        for pause in shorter_pauses(step.pause) {
+            add(&|case| case.steps[index].pause = pause);
         }
         for action in simpler_actions(step.action, fewest_replicas) {
             add(&|case| case.steps[index].action = action);
@@ -123,6 +123,15 @@ fn lower(value: u32, lowest: u32) -> impl Iterator<Item = u32> {
         .filter(move |lower| (lowest..value).contains(lower))
 }
 
+/// Pauses of whole seconds. If a step needs the fraction of a second that a search has aimed at, it can at least come seconds earlier.
+fn shorter_pauses(pause: SimDuration) -> Vec<SimDuration> {
+    let seconds = pause.as_secs();
+    let fraction = pause.saturating_sub(secs(seconds));
+    let shorter: Vec<SimDuration> = lower(seconds as u32, 0).map(|seconds| secs(seconds.into())).collect();
+    [shorter.clone(), vec![secs(seconds)], shorter.into_iter().map(|whole| whole + fraction).collect()]
+        .concat()
+}
+
 fn simpler_actions(action: Action, fewest_replicas: u32) -> Vec<Action> {
     let shorter = |lasts: Option<u32>| lasts.into_iter().flat_map(|lasts| lower(lasts, 1)).map(Some);
     match action {
@@ -154,7 +163,7 @@ fn simpler_actions(action: Action, fewest_replicas: u32) -> Vec<Action> {
 fn remove_step_keeping_times(case: &mut ClusterCase, index: usize) {
     let removed = case.steps.remove(index);
     if let Some(next) = case.steps.get_mut(index) {
-        next.pause_secs += removed.pause_secs;
+        next.pause = next.pause + removed.pause;
     }
 }
 

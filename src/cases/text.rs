@@ -2,15 +2,12 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
-use scenarios::cluster::GENERATED;
+use scenarios::cluster::{AddedEntry, GENERATED};
 use storms::around::{PlannedStep, Target, host_fault};
 
-use super::case::{Action, ClusterCase, DELAYS, Host, Service, Step};
+use super::case::{Action, ClusterCase, DELAYS, FIRST_STEP, Host, Service};
 use super::{CommandKind, FaultKind, ServiceOption};
-use crate::{Availability, SimTime};
-
-/// The time of the first step, by which all services exist: each is created 30 ms after the one before.
-const FIRST_STEP_SECS: u32 = 5;
+use crate::{Availability, SimTime, secs};
 
 /// The tags of new images, each with what its entry under `images` has.
 pub(super) const VERSIONS: [(&str, &str); 3] =
@@ -203,10 +200,8 @@ impl ClusterCase {
     pub(super) fn planned_steps(&self) -> Vec<PlannedStep> {
         let on_host = |host| Target::Hosts(vec![self.host_name(host)]);
         let mut planned = Vec::new();
-        let mut at = FIRST_STEP_SECS;
-        for Step { pause_secs, action } in &self.steps {
-            at += pause_secs;
-            let (target, text) = match *action {
+        for (at, action) in self.timed_actions() {
+            let (target, text) = match action {
                 Action::HostFault { host, .. } | Action::SlowLink { host, .. } => {
                     (on_host(host), String::new())
                 }
@@ -222,31 +217,30 @@ impl ClusterCase {
                     (Target::Service(service_name(service)), self.service_command(kind, service, amount))
                 }
             };
-            planned.push(PlannedStep {
-                at: SimTime::from_secs(at.into()),
-                kind: action.kind(),
-                target,
-                text,
-            });
+            planned.push(PlannedStep { at, kind: action.kind(), target, text });
         }
         planned
     }
 
-    /// The entries after the creation of the services, in order and with their times in seconds, and when the last repair
-    /// is done.
-    fn timeline(&self) -> (Vec<(u32, String)>, u32) {
-        let mut entries = Vec::new();
-        let mut at = FIRST_STEP_SECS;
-        let mut end = FIRST_STEP_SECS;
-        for Step { pause_secs, action } in &self.steps {
-            at += pause_secs;
-            let (entry, repair) = self.entry(*action);
-            let (lasts, repair) = repair.unwrap_or_default();
-            entries.extend([(at, entry)].into_iter().chain(repair.map(|entry| (at + lasts, entry))));
-            end = end.max(at + lasts);
-        }
-        entries.sort_by_key(|(at, _)| *at);
-        (entries, end)
+    /// The entries of an action that begins at a time.
+    fn entries(&self, at: SimTime, action: Action) -> impl Iterator<Item = (SimTime, String)> {
+        let (entry, ending) = self.entry(action);
+        let repair = ending.and_then(|(lasts, repair)| Some((at + secs(lasts.into()), repair?)));
+        [(at, entry)].into_iter().chain(repair)
+    }
+
+    /// The same entries for a run in progress.
+    pub(super) fn added_entries(&self, at: SimTime, action: Action) -> Vec<(SimTime, AddedEntry)> {
+        let parsed =
+            |(at, entry): (_, String)| (at, AddedEntry::parse(&entry).expect("it is a fault or a command"));
+        self.entries(at, action).map(parsed).collect()
+    }
+
+    /// The end of its run, after the last repair and the time to settle.
+    pub(super) fn end(&self) -> SimTime {
+        let lasts = |action| secs(self.entry(action).1.map_or(0, |(lasts, _)| lasts.into()));
+        let repaired = self.timed_actions().map(|(at, action)| at + lasts(action));
+        repaired.fold(FIRST_STEP, SimTime::max) + self.settle_time
     }
 }
 
@@ -271,14 +265,13 @@ impl fmt::Display for ClusterCase {
                 image(service).0
             )?;
         }
-        let (entries, end) = self.timeline();
+        let mut entries: Vec<_> =
+            self.timed_actions().flat_map(|(at, action)| self.entries(at, action)).collect();
+        entries.sort_by_key(|(at, _)| *at);
         for (at, entry) in entries {
-            writeln!(f, "  - {{ at: {at}s, {entry} }}")?;
+            writeln!(f, "  - {{ at: {at}, {entry} }}")?;
         }
-        match u64::from(end) * 1_000 + self.settle_time.as_millis() {
-            millis if millis % 1_000 == 0 => writeln!(f, "until: {}s", millis / 1_000),
-            millis => writeln!(f, "until: {millis}ms"),
-        }
+        writeln!(f, "until: {}", self.end())
     }
 }
 

@@ -6,11 +6,13 @@ mod committed_state;
 mod controller_bugs;
 mod exercised;
 mod guide;
+mod guided;
 mod harness;
 mod measures;
 mod planted;
 mod processes;
 mod promised;
+mod saving;
 mod wide;
 mod zones;
 

@@ -1,5 +1,6 @@
 //! `storm FILE`: what it finds in stacks and scenarios, and that each written file shows it.
 mod crash_points;
+mod hints;
 mod untested;
 
 use std::fs;
@@ -66,19 +67,18 @@ fn a_stack_must_keep_a_replica_and_its_data_and_recover() {
            also:  4 other single faults do the same
            swarm-sim run storms/1-shop.yaml
 
-        2. shop_web is down for 42 s
-           if:    at 13 s: the engine of worker-2 is stopped for 60 s
-           and:   at 28 s, while a task is replaced: worker-1 is drained for 60 s
-           why:   no replica of shop_web serves; no node can take shop_web: the 2 eligible nodes are down,
-                  drained or paused, and its constraints exclude other nodes
-           also:  it takes both faults; 6 other pairs do the same
+        2. shop_web is down for 48 s
+           if:    at 13 s: worker-1 is frozen for 60 s
+           and:   at 25 s: worker-2 loses power for 60 s
+           why:   no replica of shop_web serves, because of the crash of worker-2 at 25 s; the managers need
+                  time to notice that shop_web has lost its task on worker-2
+           also:  it takes both faults; 1 other pair does the same
            swarm-sim run storms/2-shop.yaml
 
-        Tried 26 single faults at 1 moment, 26 of 1996 pairs and 8 triples. 2 other checks held in all of
-        them.
-        Tasks ran in 60 of 60 cases (310 placed), and were hit by a fault or command in 52. Took effect:
-        crash in 19, stop in 12, kill in 12, freeze in 12, cut in 11, kill_task in 13, update in 6, drain in
-        8.
+        Tried 26 single faults at 1 moment, 30 pairs and 4 triples. 2 other checks held in all of them.
+        Tasks ran in 60 of 60 cases (305 placed), and were hit by a fault or command in 53. Took effect:
+        crash in 8, stop in 12, kill in 14, freeze in 11, cut in 7, kill_task in 10, update in 18, drain in
+        11.
         The single faults began at 13 s.
         Not tried: crashes while services first start.
         No site: no service is known to have users.
@@ -110,9 +110,8 @@ fn a_scenario_must_meet_its_expectations_and_faults_aim_at_its_update() {
                   web.2#2 starts when the old web.2#1 on worker-2 has stopped, at 91.892 s at the latest
            swarm-sim run storms/1-pair.yaml
 
-        Tried 4 single faults at 2 moments, 12 of 24 pairs and 4 triples. 1 other expectation held in all of
-        them.
-        Tasks ran in 20 of 20 cases (111 placed), and were hit by a fault or command in 20. Took effect:
+        Tried 4 single faults at 2 moments and 16 pairs. 1 other expectation held in all of them.
+        Tasks ran in 20 of 20 cases (102 placed), and were hit by a fault or command in 20. Took effect:
         kill_task in 20.
         The single faults began at 3 s and 32 s.
         Each fault is repaired. With another placement of the tasks, other hosts can matter.
@@ -121,12 +120,14 @@ fn a_scenario_must_meet_its_expectations_and_faults_aim_at_its_update() {
     .assert_eq(&storm(&folder, "pair.yaml --faults kill_task --runs 20"));
     // A search that finds nothing removes the files of the one before.
     expect![[r#"
-        No failure of pair.yaml in 10 single faults at 2 moments and 2 of 105 pairs. Faults at other moments
-        may still break it.
+        No failure of pair.yaml in 10 single faults at 2 moments and 2 pairs. Faults at other moments may
+        still break it.
 
         2 expectations held in all of them.
-        Tasks ran in 12 of 12 cases (52 placed), and were hit by a fault or command in 4. Took effect:
+        Tasks ran in 12 of 12 cases (54 placed), and were hit by a fault or command in 6. Took effect:
         freeze in 12.
+        Reached: a Down node in 12, a starting task in 12, an update in 12, and 4 of their combinations.
+        Never reached: no leader; a drained node.
         The single faults began at 3 s and 32 s.
         Each fault is repaired. With another placement of the tasks, other hosts can matter.
         exit 0
@@ -153,9 +154,10 @@ fn a_service_that_is_only_slow_does_not_count_as_lost() {
         2 checks held in all of them.
         Tasks ran in 2 of 2 cases (6 placed), and were hit by a fault or command in 2. Took effect:
         kill_task in 2.
+        Reached: a starting task in 2. Never reached: an update; no leader; a Down node; and 1 more.
         The single faults began at 3 s.
         The search looks for a service that has downtime, loses its data, or does not recover."#]]
-    .assert_eq(&first_lines("--restart-delay 10m", 7));
+    .assert_eq(&first_lines("--restart-delay 10m", 8));
     expect![[r#"
         One fault is enough to break slow.yaml.
 
@@ -178,6 +180,8 @@ fn what_fails_by_itself_is_no_finding() {
         Tried 3 of 10 single faults at 2 moments. 1 other expectation held in all of them.
         Tasks ran in 3 of 3 cases (14 placed), and were hit by a fault or command in 2. Took effect: freeze
         in 3.
+        Reached: a Down node in 3, a starting task in 3, an update in 3, and 4 of their combinations. Never
+        reached: no leader; a drained node.
         The single faults began at 3 s and 32 s.
         Each fault is repaired. With another placement of the tasks, other hosts can matter.
         exit 1

@@ -20,7 +20,7 @@ use crate::specs::{specs_after, standalone_spec};
 pub(crate) const ANSWER_TIMEOUT: SimDuration = secs(120);
 
 /// A docker client with the files of the working directory.
-pub(super) fn local_client() -> Client<'static> {
+pub(crate) fn local_client() -> Client<'static> {
     Client::on_disk(&std::env::current_dir().unwrap_or_default().to_string_lossy())
 }
 
@@ -149,6 +149,7 @@ impl Cluster {
             if let Some(note) = note {
                 self.stimulate(Stimulus::Note(note.into()));
             }
+            self.inputs.extend(input.map(|input| (CommandId(self.commands), input.to_owned())));
             let output = self.run_command(host, &command.line, parsed)?;
             printed.push_str(&output.stdout);
         }
@@ -207,13 +208,6 @@ impl Cluster {
         let id = client.id;
         self.stimulate(Stimulus::Commands { host, commands: vec![client] });
         id
-    }
-
-    /// Lets a client send a valid command now, as an entry of the timeline would.
-    pub(crate) fn enter_command(&mut self, line: &str, watcher: &mut dyn Watcher) {
-        let command = self.parse_command(line, None).expect("the command is valid");
-        let commands = vec![self.next_command(line, command)];
-        self.enter(Stimulus::Commands { host: None, commands }, watcher);
     }
 
     /// Describes the known images that a command needs.

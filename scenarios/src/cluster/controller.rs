@@ -57,7 +57,7 @@ impl fmt::Debug for ClosureController {
 /// What a controller has sent at one moment.
 #[derive(Clone, Debug)]
 pub(super) struct SentCommands {
-    at: SimTime,
+    pub(super) at: SimTime,
     /// The index of the controller.
     controller: usize,
     /// The position of the first command among all commands of controllers, from 1.
@@ -165,9 +165,12 @@ impl Cluster {
         self.controllers.due().into_iter().chain(begin).chain(self.processes.due).min()
     }
 
-    /// Runs the controllers that are due before `end`, and lets time pass up to each of their runs.
+    /// Runs the controllers and triggers that are due before `end`, and lets time pass up to each of their runs.
     pub(super) fn control_before(&mut self, end: SimTime, watcher: &mut dyn Watcher) {
-        while let Some(due) = self.next_control_time().filter(|due| *due < end) {
+        loop {
+            let due = self.next_control_time().filter(|due| *due < end);
+            self.follow_triggers(due.unwrap_or(end), watcher);
+            let Some(due) = due else { return };
             self.advance(due, watcher);
             if self.processes.due == Some(due) {
                 self.run_processes(watcher);

@@ -4,7 +4,7 @@ use sim_core::kernel::SimDuration;
 use sim_core::model::setup::Stimulus;
 use sim_core::model::{Fault, LogOnFullDisk, Place};
 
-use super::{Cluster, Watcher};
+use super::Cluster;
 use crate::ScenarioErrors;
 use crate::resolve::{self, ResolvedFaults};
 
@@ -111,7 +111,7 @@ impl Cluster {
         Ok(self.read_fault(text)?.faults)
     }
 
-    fn read_fault(&self, text: &str) -> Result<ResolvedFaults, ScenarioErrors> {
+    pub(super) fn read_fault(&self, text: &str) -> Result<ResolvedFaults, ScenarioErrors> {
         resolve::fault(text, &self.simulation)
     }
 
@@ -124,25 +124,6 @@ impl Cluster {
         let ResolvedFaults { faults, lasts, .. } = self.read_fault(text)?;
         self.schedule_faults(span, faults, lasts);
         Ok(())
-    }
-
-    /// Applies the valid `fault` of an entry now. If it has a duration, returns that with the repairs, which are left to the caller.
-    pub(crate) fn enter_fault(
-        &mut self,
-        fault: &serde_json::Map<String, serde_json::Value>,
-        watcher: &mut dyn Watcher,
-    ) -> Option<(SimDuration, Vec<Stimulus>)> {
-        let pairs: Vec<String> = fault.iter().map(|(key, value)| format!("{key}: {value}")).collect();
-        let ResolvedFaults { faults, lasts, .. } =
-            self.read_fault(&pairs.join(", ")).expect("the fault is valid");
-        let mut repairs = Vec::new();
-        for fault in faults {
-            let beginning = Stimulus::from(fault.clone());
-            let entry_index =
-                self.watched(watcher, |simulation, observer| simulation.stimulate(beginning, observer));
-            repairs.extend(lasts.and_then(|_| Stimulus::end_of(entry_index, &fault)));
-        }
-        lasts.map(|lasts| (lasts, repairs))
     }
 
     /// Applies faults after `span` has passed, and repairs them after `lasts`.

@@ -6,16 +6,18 @@ use reports::analysis::controllers::ControllerDefect;
 use reports::analysis::untested::Untested;
 use serde_json::Value;
 use sim_core::Simulation;
-use sim_core::kernel::{SimDuration, SimTime, SortedSet};
+use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedSet};
 use sim_core::metrics::time_series::SeriesOptions;
 use sim_core::model::Setup;
 use sim_core::policy::SharedPolicy;
 use sim_core::record::Keep;
 
-use super::controller::{ARE_VALID, ClosureController, SentCommands};
+use super::controller::{ARE_VALID, ClosureController};
 use super::deadline::Deadline;
 use super::invariant::{ClaimKind, Invariant};
+use super::trigger::Trigger;
 use super::{Claim, Cluster, Controller, InvariantFailure, QueryError};
+use crate::Periods;
 use crate::expect::{Judgement, Verdict};
 
 /// The name of generated scenarios. They differ in their number of services, so a test may ask for one that some lack.
@@ -29,6 +31,7 @@ pub struct Harness {
     policy: Option<SharedPolicy>,
     invariants: Vec<Invariant>,
     controllers: Vec<ClosureController>,
+    triggers: Vec<Trigger>,
     pub(super) processes: Vec<Controller>,
     begin: SimTime,
     is_checked: bool,
@@ -43,11 +46,14 @@ pub struct Trial {
     pub cluster: Cluster,
     /// What is wrong in this run alone.
     pub failure: Option<RunFailure>,
-    /// The claims that must hold sometimes, each with whether it has.
-    pub reached: Vec<(String, bool)>,
+    /// The claims that must hold sometimes, each with the periods in which it has.
+    pub reached: Vec<(String, Periods)>,
+    /// The results of the scenario's expectations. Empty if a claim has failed.
+    pub judgements: Vec<Judgement>,
     /// The services that a generated case lacks although the test has asked for them.
     pub absent: Vec<(String, QueryError)>,
-    /// What controllers have sent, as entries of a timeline. None if the failure only shows with the controllers themselves.
+    /// What controllers and triggers have added, as entries of a timeline. Without the former if the failure only shows with the controllers
+    /// themselves.
     pub entries: Vec<Value>,
 }
 
@@ -145,14 +151,32 @@ impl Harness {
 
     /// Claims that something holds at least once, which shows that the test is not empty. [`Harness::run`] demands that of its one
     /// run, and the `check` of generated cases of any one of them.
+    ///
+    /// It is also a hint: a `check` tries further faults and commands while it holds, and tries to make several such claims hold at once.
     #[must_use]
     pub fn sometimes<C: Claim>(
         mut self,
         name: &str,
         claim: impl FnMut(&Cluster) -> C + Clone + Send + Sync + 'static,
     ) -> Self {
-        self.invariants.push(Invariant::new(name, ClaimKind::Sometimes, claim));
+        self.invariants.push(Invariant::new(name, ClaimKind::Sometimes(Periods::default()), claim));
         self
+    }
+
+    /// Does something in each run, within a microsecond after a condition holds for the first time. `action` returns an entry of a
+    /// timeline without its time: `fault: { crash: leader, for: 30s }` or `docker: service update -d --force web`.
+    ///
+    /// The condition has to hold [sometimes](Harness::sometimes). A counterexample has the entry in its timeline, and the harness does not
+    /// add it there a second time.
+    #[must_use]
+    pub fn when<C: Claim, A: Into<String>>(
+        mut self,
+        name: &str,
+        condition: impl FnMut(&Cluster) -> C + Clone + Send + Sync + 'static,
+        action: impl FnMut(&Cluster) -> A + Clone + Send + Sync + 'static,
+    ) -> Self {
+        self.triggers.push(Trigger::new(name, condition.clone(), action));
+        self.sometimes(name, condition)
     }
 
     /// Checks none of its claims, be they added before or after this call, until this much time has passed, so that services can start first.
@@ -210,6 +234,13 @@ impl Harness {
     #[must_use]
     pub fn controller_intervals(&self) -> Vec<SimDuration> {
         self.controllers.iter().map(ClosureController::every).collect()
+    }
+
+    /// The names of the claims that must hold sometimes.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn hint_names(&self) -> Vec<String> {
+        self.invariants.iter().filter(|claim| claim.is_hint()).map(|claim| claim.name().to_owned()).collect()
     }
 
     /// True if it checks a claim of this name.
@@ -273,6 +304,8 @@ impl Harness {
         cluster.invariants.list.clone_from(&self.invariants);
         cluster.invariants.begin = self.begin;
         cluster.controllers.list.clone_from(&self.controllers);
+        cluster.triggers.waiting.clone_from(&self.triggers);
+        cluster.policy.clone_from(&self.policy);
         cluster
     }
 
@@ -304,7 +337,7 @@ impl Trial {
         run: impl FnOnce(&mut Cluster) -> Vec<Judgement>,
     ) -> Self {
         cluster.collect_missed_services();
-        let mut sent = Vec::new();
+        let (mut sent, mut entries) = Default::default();
         let judgements = cluster.try_run(|cluster| {
             let judgements = run(cluster);
             cluster.check_names();
@@ -313,7 +346,7 @@ impl Trial {
             later.await_deadlines();
             later.end_processes();
             cluster.processes = later.processes;
-            sent = later.controllers.sent;
+            (sent, entries) = (later.controllers.sent, later.triggers.entries);
             judgements
         });
         let missed: SortedSet<String> =
@@ -330,12 +363,14 @@ impl Trial {
             Some(RunFailure::NothingToCheck(format!("the run ends at {}, before {what}", cluster.now())))
         };
         let defect = cluster.controller_logs().iter().find_map(|log| log.defect.as_ref());
-        let failure = match (unknown.into_iter().next(), judgements) {
+        let (judgements, broken) =
+            judgements.map_or_else(|broken| (Vec::new(), Some(broken)), |all| (all, None));
+        let failure = match (unknown.into_iter().next(), broken) {
             _ if let Some(ControllerDefect { problem, help }) = defect => {
                 Some(RunFailure::Controller(format!("{problem}\nhelp: {help}")))
             }
             (Some((_, error)), _) => Some(RunFailure::UnknownName(error)),
-            (None, Err(mut broken)) => {
+            (None, Some(mut broken)) => {
                 if broken.invariant == ARE_VALID {
                     sent.clear();
                     broken.controller_commands.clear();
@@ -347,20 +382,19 @@ impl Trial {
             }
             _ if cluster.invariants.begin > cluster.now() => ends_before("the claims begin"),
             _ if cluster.controllers.any_never_ran() => ends_before("a controller first looks"),
-            (None, Ok(mut judgements)) => {
-                judgements.retain(|judgement| judgement.verdict == Verdict::Failed);
-                (!judgements.is_empty()).then_some(RunFailure::Expectations(judgements))
-            }
+            (None, None) => RunFailure::of_expectations(&judgements),
         };
         let reached = cluster.invariants.reached().collect();
-        let entries = sent.iter().map(SentCommands::entry).collect();
-        Trial { cluster, failure, reached, absent, entries }
+        entries.extend(sent.iter().map(|sent| (sent.at, sent.entry())));
+        entries.sort_indirect_by_key(|(at, _)| *at);
+        let entries = entries.into_iter().map(|(_, entry)| entry).collect();
+        Trial { cluster, failure, reached, judgements, absent, entries }
     }
 
     /// A run that has not begun, because of a mistake in the test.
     pub(crate) fn refused(cluster: Cluster, failure: RunFailure) -> Self {
-        let (reached, absent, entries) = Default::default();
-        Trial { cluster, failure: Some(failure), reached, absent, entries }
+        let (reached, judgements, absent, entries) = Default::default();
+        Trial { cluster, failure: Some(failure), reached, judgements, absent, entries }
     }
 
     /// The time from which another run of the same scenario differs. `None` if their traces are equal.
@@ -371,6 +405,15 @@ impl Trial {
         }
         let mismatch = first.facts().iter().zip(second.facts()).find(|(left, right)| left != right);
         Some(mismatch.map_or(first.now(), |(left, right)| left.time.min(right.time)))
+    }
+}
+
+impl RunFailure {
+    /// The failure of those among some expectations that have failed, if any has.
+    #[doc(hidden)]
+    pub fn of_expectations<'a>(judgements: impl IntoIterator<Item = &'a Judgement>) -> Option<Self> {
+        let failed = judgements.into_iter().filter(|judgement| judgement.verdict == Verdict::Failed);
+        Some(failed.cloned().collect::<Vec<_>>()).filter(|failed| !failed.is_empty()).map(Self::Expectations)
     }
 }
 

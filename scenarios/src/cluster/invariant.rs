@@ -13,6 +13,7 @@ use super::Cluster;
 use super::closure::Closure;
 use super::controller::SentCommands;
 use super::deadline::{Deadline, Violation};
+use crate::Periods;
 
 /// A failure shows at most this many chains of causes.
 const CHAINS_MAX: usize = 4;
@@ -82,7 +83,7 @@ impl<E: fmt::Display> Claim for Result<(), E> {
 pub(super) enum ClaimKind {
     Always,
     Within(Deadline),
-    Sometimes,
+    Sometimes(Periods),
 }
 
 /// A named check.
@@ -112,6 +113,10 @@ impl Invariant {
         &self.name
     }
 
+    pub(super) fn is_hint(&self) -> bool {
+        matches!(self.kind, ClaimKind::Sometimes(_))
+    }
+
     /// Evaluates the claim after an event, whose facts have the indices `facts`. Returns the violation if it has failed.
     fn evaluate(&mut self, cluster: &Cluster, facts: Range<usize>) -> Option<Violation> {
         let now = cluster.now();
@@ -119,12 +124,10 @@ impl Invariant {
         let is_from_start =
             cluster.invariants.begin == SimTime::ZERO && matches!(self.kind, ClaimKind::Always);
         let facts = (self.has_held || is_from_start).then_some(facts);
-        let has_held = self.has_held;
         let mut check = || self.check.call(cluster).map(|()| self.has_held = true).err();
         match &mut self.kind {
             ClaimKind::Always => return check().map(|message| Violation { time: now, message, facts }),
-            ClaimKind::Sometimes if has_held => {}
-            ClaimKind::Sometimes => _ = check(),
+            ClaimKind::Sometimes(held) => held.update(now, check().is_none()),
             ClaimKind::Within(deadline) => {
                 // Nothing has changed between the last event and this one.
                 if let Some(violation) = deadline.missed(cluster) {
@@ -161,12 +164,12 @@ pub(super) struct Invariants {
 }
 
 impl Invariants {
-    /// The claims that must hold sometimes, each with whether it has.
-    pub(super) fn reached(&self) -> impl Iterator<Item = (String, bool)> {
-        self.list
-            .iter()
-            .filter(|invariant| matches!(invariant.kind, ClaimKind::Sometimes))
-            .map(|invariant| (invariant.name.clone(), invariant.has_held))
+    /// The claims that must hold sometimes, each with the periods in which it has.
+    pub(super) fn reached(&self) -> impl Iterator<Item = (String, Periods)> {
+        self.list.iter().filter_map(|invariant| {
+            let ClaimKind::Sometimes(held) = &invariant.kind else { return None };
+            Some((invariant.name.clone(), held.clone()))
+        })
     }
 }
 

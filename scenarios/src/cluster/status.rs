@@ -157,11 +157,17 @@ impl Cluster {
     }
 
     pub(super) fn status_of(&self, name: &str) -> Option<ServiceStatus> {
+        // All of it changes with a fact or a commit.
+        let version = self.simulation.change_count() + self.simulation.committed_entries();
+        self.statuses.get(version, name, || self.read_status(name))
+    }
+
+    fn read_status(&self, name: &str) -> Option<ServiceStatus> {
         let objects = self.objects();
         let (id, service) =
             objects.services().find(|(_, service)| !service.removed && service.name == name)?;
 
-        // Claims ask after every event, so the search ends with the last task that is listed as running.
+        // Claims ask after every change, so the search ends with the last task that is listed as running.
         let listed = objects.tasks().filter(|(_, task)| {
             task.service == Some(id) && !task.removed && task.state == TaskState::Running
         });

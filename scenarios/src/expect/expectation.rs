@@ -3,6 +3,7 @@ use super::{
     ClusterCondition, ContainerCount, ExpectationSubject, NodeCondition, Objective, ServiceCondition,
     TrafficCondition, When,
 };
+use crate::Periods;
 use crate::error::Location;
 use sim_core::kernel::SimTime;
 
@@ -103,4 +104,7 @@ pub struct Judgement {
     pub verdict: Verdict,
     /// The time of the observation for which it has failed.
     pub failed_at: Option<SimTime>,
+    /// For `sometimes`, when its conditions have held.
+    #[doc(hidden)]
+    pub held: Periods,
 }

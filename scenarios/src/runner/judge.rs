@@ -44,7 +44,7 @@ pub(super) struct Begun {
 #[derive(Clone)]
 pub(super) struct Judge {
     trackers: Vec<Tracker>,
-    /// Indices of the undecided trackers that depend on when something changed. The others are checked once:
+    /// Indices of the followed trackers that depend on when something changed. The others are checked once:
     /// checking each expectation about a command after every answer would take quadratic time.
     watching: Vec<usize>,
     /// For each time that expectations name, the indices of their trackers.
@@ -133,7 +133,7 @@ impl Judge {
         let changes = std::mem::take(&mut self.changes);
         let objects = recorder.objects();
         let context = condition_context(&self.answers, &self.begun, time, recorder, view);
-        self.watching.retain(|index| self.trackers[*index].is_open());
+        self.watching.retain(|index| self.trackers[*index].is_followed());
         for index in &self.watching {
             let tracker = &mut self.trackers[*index];
             if tracker.is_new()
@@ -158,7 +158,7 @@ impl Judge {
         let context = condition_context(&self.answers, &self.begun, time, recorder, view);
         for index in self.by_time.get(&time).into_iter().flatten() {
             let tracker = &mut self.trackers[*index];
-            if tracker.is_open() {
+            if tracker.is_followed() {
                 tracker.check(time, &context);
                 tracker.decide(time, &context);
                 self.polled.push(*index);
@@ -205,8 +205,17 @@ impl Judge {
                 gaps.push(reason.about(UntestedKind::Expectation, "", at.line));
             }
             let failed_at = tracker.unmet().map(|unmet| unmet.at);
+            let held = std::mem::take(&mut tracker.held);
             let (verdict, seen) = tracker.verdict();
-            judgements.push(Judgement { at, expected, seen: seen.say(locale), because, verdict, failed_at });
+            judgements.push(Judgement {
+                at,
+                expected,
+                seen: seen.say(locale),
+                because,
+                verdict,
+                failed_at,
+                held,
+            });
         }
         gaps.extend(not_reached(&judgements, until));
         gaps.extend(untested::controllers::gaps(&scenario.controllers, controllers));

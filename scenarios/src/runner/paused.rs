@@ -8,7 +8,7 @@ use super::further::start;
 use super::progress::{JudgingWatcher, RunState};
 use super::{RunObserver, RunOptions, RunOutcome};
 use crate::Scenario;
-use crate::cluster::{Harness, Trial};
+use crate::cluster::{AddedEntry, Harness, Trial};
 use crate::fault_plan::has_fixed_timeline;
 
 /// An unfinished run of a scenario, with the state of its expectations.
@@ -16,15 +16,6 @@ pub struct PausedRun {
     state: RunState<'static>,
     /// The entries that are still to be added, in order of time.
     added: Vec<(SimTime, AddedEntry)>,
-}
-
-/// An entry of a timeline, as a scenario file has it.
-#[derive(Clone, Debug)]
-pub enum AddedEntry {
-    /// The keys and values of a `fault`.
-    Fault(serde_json::Map<String, serde_json::Value>),
-    /// A docker command.
-    Docker(String),
 }
 
 /// True if an entry that is added during a run acts as it would in the file. Scripts and faults of the `leader` are worked out
@@ -97,26 +88,27 @@ impl PausedRun {
 /// What is due at a later time.
 enum Due {
     Entry(AddedEntry),
-    Repairs(Vec<Stimulus>),
+    Repair(Stimulus),
 }
 
 /// Runs until all entries and their repairs are applied, or else to the end. As in a file, each comes first at its instant.
 fn add_entries(state: &mut RunState<'_>, added: Vec<(SimTime, AddedEntry)>, observer: &mut dyn RunObserver) {
     let numbered = added.into_iter().enumerate();
     let mut pending: SortedMap<_, _> =
-        numbered.map(|(place, (at, entry))| ((at, place), Due::Entry(entry))).collect();
+        numbered.map(|(place, (at, entry))| ((at, place, 0), Due::Entry(entry))).collect();
     let until = state.scenario.setup.until;
-    while let Some(((at, place), due)) = pending.pop_first().filter(|((at, _), _)| *at <= until) {
+    while let Some(((at, place, _), due)) = pending.pop_first().filter(|((at, ..), _)| *at <= until) {
         state.reach(at, observer);
         let RunState { cluster, judge, .. } = state;
         let watcher = &mut JudgingWatcher { judge, observer };
         match due {
-            Due::Entry(AddedEntry::Docker(line)) => cluster.enter_command(&line, watcher),
-            Due::Entry(AddedEntry::Fault(fault)) => {
-                let repairs = cluster.enter_fault(&fault, watcher);
-                pending.extend(repairs.map(|(lasts, repairs)| ((at + lasts, place), Due::Repairs(repairs))));
+            Due::Entry(entry) => {
+                let repairs = cluster.enter_added(&entry, watcher).expect("the entry is valid");
+                for (number, (delay, repair)) in repairs.into_iter().enumerate() {
+                    pending.insert((at + delay, place, number), Due::Repair(repair));
+                }
             }
-            Due::Repairs(repairs) => repairs.into_iter().for_each(|repair| cluster.enter(repair, watcher)),
+            Due::Repair(repair) => cluster.enter(repair, watcher),
         }
     }
 }

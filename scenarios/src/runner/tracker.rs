@@ -10,7 +10,7 @@ use super::{belief, coverage, support};
 use crate::declared::Reason;
 use crate::expect::Verdict;
 use crate::words::{Words, words};
-use crate::{Expectation, ExpectationSubject, When};
+use crate::{Expectation, ExpectationSubject, Periods, When};
 
 /// True if the result of an expectation says what was measured, and not since when its conditions hold.
 pub(super) fn is_checked_once(expectation: &Expectation) -> bool {
@@ -33,6 +33,10 @@ pub(super) struct Tracker {
     has_evidence: bool,
     /// Why it has passed without evidence, if it has.
     missing_evidence: Option<Reason>,
+    /// For `sometimes`, when its conditions have held. A search aims its faults at these periods.
+    pub(super) held: Periods,
+    /// True while the span of `sometimes` lasts.
+    records_periods: bool,
 }
 
 /// An observation with its time, and how long its parts have been unchanged.
@@ -79,6 +83,8 @@ impl Tracker {
             decided: None,
             has_evidence: false,
             missing_evidence: None,
+            held: Periods::default(),
+            records_periods: false,
         }
     }
 
@@ -99,15 +105,31 @@ impl Tracker {
         self.decided.is_none()
     }
 
+    /// True as long as it has to see changes.
+    pub(super) fn is_followed(&self) -> bool {
+        self.is_open() || self.records_periods
+    }
+
     /// True during the span of an expectation whose result can change without a fact about its subject.
     pub(super) fn needs_every_instant(&self) -> bool {
-        self.has_begun && self.is_open() && changes_silently(self.subject())
+        self.has_begun && self.is_followed() && changes_silently(self.subject())
     }
 
     /// Checks the cluster after all events of this instant.
     pub(super) fn check(&mut self, time: SimTime, context: &ConditionContext<'_>) {
         let observation = observe(&self.expectation, context);
         let holds = observation.holds();
+        if let When::Sometimes(first, last) = self.expectation.when
+            && time >= first
+        {
+            self.records_periods = time < last;
+            self.held.update(time, holds);
+            self.held.update(time, holds && self.records_periods);
+        }
+        if !self.is_open() {
+            return;
+        }
+
         if let When::Always(first, last) | When::Never(first, last) = self.expectation.when {
             if (first..=last).contains(&time) && self.missing_evidence.is_none() {
                 self.missing_evidence = belief::doubt(&self.expectation, context);

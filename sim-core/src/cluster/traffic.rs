@@ -62,7 +62,7 @@ impl SimulatedCluster {
         let facts_before = effects.history.trace().count();
         for (because, failed, at_proxy) in self.traffic.take_losses() {
             effects.set_cause(because);
-            let fact = effects.fact(Fact::RequestsFailed(failed));
+            let fact = effects.fact(Fact::RequestsFailed(Box::new(failed)));
             if let Some(at_proxy) = at_proxy {
                 let more = Fact::Proxy(ProxyFact::Loses(at_proxy));
                 effects.because(fact, |effects| effects.fact(more));

@@ -284,7 +284,7 @@ pub enum Fact {
     Traffic { traffic: TrafficId },
     /// Requests of one source failed for one reason within one second.
     #[fact(key = "request-failed")]
-    RequestsFailed(RequestsFailed),
+    RequestsFailed(Box<RequestsFailed>),
     /// Backends changed in a node's load balancer.
     Backends {
         /// The host of the load balancer.
@@ -339,7 +339,7 @@ pub struct RequestsFailed {
 }
 
 // A long run keeps millions of facts. Box the content of a new kind if it is larger.
-const _: () = assert!(size_of::<Fact>() <= 80);
+const _: () = assert!(size_of::<Fact>() <= 64);
 
 impl Fact {
     /// What the fact is about.

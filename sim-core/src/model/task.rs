@@ -174,7 +174,7 @@ pub struct Task {
     pub endpoint: Option<Arc<Endpoint>>,
     /// The log driver that it uses.
     #[digest(skip = "never changes, and is hashed as part of the service")]
-    pub log_driver: Option<Driver>,
+    pub log_driver: Option<Arc<Driver>>,
     /// Iteration of the job to which it belongs.
     pub job_iteration: Option<u64>,
     /// The observed status.
@@ -189,6 +189,9 @@ pub struct Task {
     /// Generic resources that were assigned to it.
     pub assigned_generic: Vec<GenericResource>,
 }
+
+// The store, the Raft log and the agent hold up to five versions of each task. Put the content of a rare field behind a pointer.
+const _: () = assert!(size_of::<Task>() <= 304);
 
 impl Task {
     /// Time between the end of the task and the start of its replacement, according to the task's own spec.

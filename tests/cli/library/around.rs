@@ -42,10 +42,10 @@ fn a_search_goes_from_single_faults_to_pairs_and_keeps_the_file_as_it_is() {
         timeline:
           # One on each worker.
           - { at: 0s, docker: service create -d --name web --replicas 3 --constraint node.role==worker nginx }
-          - { at: 3s, fault: { crash: worker-1, for: 60s } }
-          - { at: 4s, fault: { crash: worker-2, for: 60s } }
-        until: 190s
-        counterexample: { claim: "enough run", at: 4s }
+          - { at: 3s, fault: { crash: worker-2, for: 60s } }
+          - { at: 21s, fault: { crash: worker-1, for: 60s } }
+        until: 207s
+        counterexample: { claim: "enough run", at: 21s }
     "#]]
     .assert_eq(&file);
     assert_eq!(
@@ -70,12 +70,16 @@ fn bounds_decide_what_is_tried() {
     expect![[r#"
         no failure in 6 single faults at 1 moment
         Tasks ran in 6 of 6 cases (24 placed), and were hit by a fault or command in 6. Took effect: crash in 6.
-        no failure in 6 single faults at 1 moment, 18 of 72 pairs and 6 triples
-        Tasks ran in 30 of 30 cases (156 placed), and were hit by a fault or command in 30. Took effect: crash in 30.
-        no failure in 3 single faults at 1 moment and 18 pairs
-        Tasks ran in 21 of 21 cases (112 placed), and were hit by a fault or command in 21. Took effect: crash in 21.
+        Reached: a Down node in 3, a starting task in 6, and 1 of their combinations. Never reached: an update; no leader; a drained node.
+        no failure in 6 single faults at 1 moment, 16 pairs and 8 triples
+        Tasks ran in 30 of 30 cases (151 placed), and were hit by a fault or command in 30. Took effect: crash in 30.
+        Reached: a Down node in 18, a starting task in 30, and 1 of their combinations. Never reached: an update; no leader; a drained node.
+        no failure in 3 single faults at 1 moment and 253 pairs
+        Tasks ran in 256 of 256 cases (1404 placed), and were hit by a fault or command in 256. Took effect: crash in 256.
+        Reached: a Down node in 256, a starting task in 256, and 1 of their combinations. Never reached: an update; no leader; a drained node.
         no failure in 4 single faults at 1 moment
-        Tasks ran in 4 of 4 cases (13 placed), and were hit by a fault or command in 4. Took effect: scale in 1, pause in 3."#]]
+        Tasks ran in 4 of 4 cases (13 placed), and were hit by a fault or command in 4. Took effect: scale in 1, pause in 3.
+        Reached: a starting task in 4. Never reached: an update; no leader; a Down node; and 1 more."#]]
     .assert_eq(&lines.map(|result| result.expect("it holds").to_string()).join("\n"));
     assert!(three().faults(&[]).check(&keeps(1)).is_err(), "without any step, nothing is checked");
 }
@@ -142,7 +146,8 @@ fn a_slow_service_survives_as_it_does_in_a_storm() {
     let slow = cases("--restart-delay 5m");
     expect![[r#"
         no failure in 2 single faults at 1 moment
-        Tasks ran in 2 of 2 cases (8 placed), and were hit by a fault or command in 2. Took effect: kill_task in 2."#]]
+        Tasks ran in 2 of 2 cases (8 placed), and were hit by a fault or command in 2. Took effect: kill_task in 2.
+        Reached: a starting task in 2. Never reached: an update; no leader; a Down node; and 1 more."#]]
         .assert_eq(&slow.check(&Harness::new()).expect("it recovers").to_string());
     let case = slow.new_tree(&mut TestRunner::deterministic()).expect("a case").current();
     Harness::new().run(&case.scenario()).expect("it recovers");

@@ -39,3 +39,15 @@ fn the_states_of_tasks_do_not_go_back_when_the_only_manager_restarts() {
         harness.run(&scenario).expect("the claim holds");
     }
 }
+
+#[test]
+fn the_state_of_a_service_is_never_stale() {
+    use swarm_sim::cases::{ClusterCases, FaultKind};
+
+    // One of the two is remembered between events, and the other is worked out anew.
+    let harness = Harness::new().always("both ways agree", |swarm| {
+        swarm.service_statuses().into_iter().all(|(name, status)| swarm.service(name) == status)
+    });
+    let cases = ClusterCases::wide().faults(FaultKind::ALL).runs(effort::cases(400));
+    cases.check(&harness).expect("every change comes with a fact or a commit");
+}

@@ -62,7 +62,7 @@ fn a_policy_that_places_no_task_fails_the_check() {
 #[test]
 fn searches_that_reach_everything_pass_a_strict_check() {
     let harness = anything().policy(AcceptsAll);
-    let generated = ClusterCases::wide().faults(FaultKind::ALL).runs(128).strict().check(&harness);
+    let generated = ClusterCases::wide().faults(FaultKind::ALL).strict().check(&harness);
     let exercised = generated.expect("every kind hits a task").exercised;
     assert_eq!((exercised.faults.len(), exercised.commands.len()), (FaultKind::ALL.len(), 9));
     around(&["--name web --replicas 3"]).strict().check(&harness).expect("so it does around a scenario");

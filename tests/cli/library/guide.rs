@@ -82,3 +82,69 @@ fn a_controller_of_your_own() -> Result<(), Box<dyn Error>> {
     ClusterCases::around_text(scenario)?.runs(20).check(&Harness::new().process(labeller))?;
     Ok(())
 }
+
+#[test]
+fn hints_guide_the_search() {
+    use swarm_sim::{Cluster, NodeState, UpdateState};
+
+    let updates = |swarm: &Cluster| swarm.service("app-1").update() == Some(UpdateState::Updating);
+    let lacks_node = |swarm: &Cluster| swarm.nodes().iter().any(|node| node.state == NodeState::Down);
+    let harness = Harness::new()
+        .sometimes("app-1 is updating", updates)
+        .sometimes("a node is Down", lacks_node)
+        .always("no bug", move |swarm| !(updates(swarm) && lacks_node(swarm) && swarm.leader().is_none()));
+    let found = ClusterCases::new().check(&harness).expect_err("three steps reach it");
+
+    assert!(found.scenario.is_some(), "{found}");
+}
+
+#[test]
+fn a_step_of_your_own() -> Result<(), Box<dyn Error>> {
+    let harness = Harness::new()
+        .when("app-1 runs", |swarm| swarm.service("app-1").is_complete(), |_| "fault: { kill_task: app-1.1 }")
+        .recovers("app-1 heals", secs(30), |swarm| swarm.service("app-1").is_complete());
+    ClusterCases::new().service_options(&[]).steps(0..=0).runs(20).check(&harness)?;
+    Ok(())
+}
+
+mod state_machine {
+    use proptest::prelude::*;
+    use swarm_sim::{Cluster, secs};
+
+    #[derive(Clone, Debug)]
+    enum Operation {
+        Scale(u64),
+        Crash(u8),
+        Restart(u8),
+    }
+
+    fn operation() -> impl Strategy<Value = Operation> {
+        prop_oneof![
+            (1..6_u64).prop_map(Operation::Scale),
+            (1..3_u8).prop_map(Operation::Crash),
+            (1..3_u8).prop_map(Operation::Restart),
+        ]
+    }
+
+    proptest! {
+        #![proptest_config(ProptestConfig::with_cases(32))]
+        #[test]
+        fn the_replicas_follow_the_model(operations in prop::collection::vec(operation(), 1..8)) {
+            let mut swarm = Cluster::builder().workers(2).start();
+            swarm.docker("service create -d --name web nginx")?;
+            let mut replicas = 1;
+            for operation in operations {
+                match operation {
+                    Operation::Scale(count) => {
+                        swarm.docker(&format!("service scale -d web={count}"))?;
+                        replicas = count;
+                    }
+                    Operation::Crash(worker) => swarm.crash(&format!("worker-{worker}")),
+                    Operation::Restart(worker) => swarm.restart(&format!("worker-{worker}")),
+                }
+                swarm.run_for(secs(60));
+                prop_assert_eq!(swarm.service("web").running(), replicas, "\n{}", swarm.to_scenario()?);
+            }
+        }
+    }
+}

@@ -115,6 +115,7 @@ fn a_search_judges_sometimes_and_names_over_all_its_cases() {
     expect![[r#"
         no failure in 8 generated cases; `three services` held in 4
         Tasks ran in 8 of 8 cases (73 placed).
+        Reached: `three services` in 4, a starting task in 8, and 1 of their combinations. Never reached: an update; no leader; a Down node; and 1 more.
         the test asks for a service that never existed: unknown service `app-9`: did you mean `app-1`? services: app-1, app-2, app-3
         `no leader` should hold sometimes, but never did, so the test does not cover it
         `twice` should hold sometimes, but never did, so the test does not cover it

@@ -7,7 +7,7 @@ use scenarios::runner::{self, NoRunObserver, RunOptions};
 use scenarios::{Scenario, ScenarioOptions, library};
 use serde_json::Value;
 use storms::around::{
-    Base, Bounds, Case, Changes, CrashPoints, Forks, Outcome, Properties, Report, search, untested,
+    Base, Bounds, Budget, Case, Changes, CrashPoints, Forks, Outcome, Properties, Report, search, untested,
 };
 use swarm_sim::cases::{ClusterCases, FaultKind};
 use swarm_sim::{Cluster, Harness, secs};
@@ -42,7 +42,7 @@ fn base(text: &str, properties: Properties) -> Base {
 /// A line for each crash that a search with so many runs for crash points tries.
 fn crashes(text: &str, runs: usize) -> String {
     let base = base(text, Properties::OfFile);
-    let cases = CrashPoints::new(&base, base.run_reference().1).cases(runs);
+    let cases = base.run_reference().points.cases(runs);
     cases.iter().flat_map(|case| base.words(case)).collect::<Vec<_>>().join("\n")
 }
 
@@ -130,6 +130,8 @@ fn points_come_before_pairs_and_the_verdict_says_what_was_not_tried() {
         1 expectation held in all of them.
         Tasks ran in 8 of 8 cases (18 placed), and were hit by a fault or command in 1. Took effect: crash
         in 8.
+        Reached: a Down node in 6, a starting task in 8, no leader in 4, and 3 of their combinations. Never
+        reached: an update; a drained node; no leader + a Down node + a starting task.
         The single faults began at 3 s.
         The timed crashes, from 30.001 s to 30.687 s, hit the leader after 2 of 7 Raft commits, and a task's
         host after 2 of 6 task changes.
@@ -145,6 +147,8 @@ fn points_come_before_pairs_and_the_verdict_says_what_was_not_tried() {
         1 expectation held in all of them.
         Tasks ran in 18 of 18 cases (43 placed), and were hit by a fault or command in 3. Took effect: crash
         in 18.
+        Reached: a Down node in 18, a starting task in 18, no leader in 8, and 2 of their combinations.
+        Never reached: an update; a drained node; no leader + a Down node.
         The single faults began at 3 s.
         The timed crashes, from 30.001 s to 30.687 s, hit the leader after 7 of 7 Raft commits, and a task's
         host after 6 of 6 task changes.
@@ -152,12 +156,14 @@ fn points_come_before_pairs_and_the_verdict_says_what_was_not_tried() {
         No fault is repaired. With another placement of the tasks, other hosts can matter.
         exit 0
 
-        No failure of scaled.yaml in 10 single faults at 1 moment, 26 timed crashes and 1 of 296 pairs.
-        Faults at other moments may still break it.
+        No failure of scaled.yaml in 10 single faults at 1 moment, 26 timed crashes and 1 pair. Faults at
+        other moments may still break it.
 
         1 expectation held in all of them.
-        Tasks ran in 37 of 37 cases (85 placed), and were hit by a fault or command in 7. Took effect: crash
+        Tasks ran in 37 of 37 cases (84 placed), and were hit by a fault or command in 6. Took effect: crash
         in 37.
+        Reached: a Down node in 19, a starting task in 37, no leader in 19, and 3 of their combinations.
+        Never reached: an update; a drained node; no leader + a Down node + a starting task.
         The single faults began at 3 s.
         The timed crashes, from 30.001 s to 30.687 s, hit the leader after 7 of 7 Raft commits, and a task's
         host after 6 of 6 task changes.
@@ -171,6 +177,8 @@ fn points_come_before_pairs_and_the_verdict_says_what_was_not_tried() {
         1 expectation held in all of them.
         Tasks ran in 5 of 5 cases (11 placed), and were hit by a fault or command in 1. Took effect: freeze
         in 5.
+        Reached: a Down node in 5, a starting task in 5, and 1 of their combinations. Never reached: an
+        update; no leader; a drained node.
         The single faults began at 3 s.
         Each fault is repaired. With another placement of the tasks, other hosts can matter.
         exit 0
@@ -209,7 +217,7 @@ fn an_election_after_the_repair_of_its_fault_has_points() {
 fn the_first_rounds_of_a_crash_loop_come_first() {
     let looping = BAD_RELEASE.replace("action rollback", "action continue");
     let base = base(&looping, Properties::OfFile);
-    let points = CrashPoints::new(&base, base.run_reference().1);
+    let points = base.run_reference().points;
     assert!(points.case_count() > 2_000);
     for case in points.cases(50) {
         let crash = base.read(&base.text(&case)).setup.timeline[2].at;
@@ -225,7 +233,7 @@ fn a_fork_runs_exactly_like_the_file_of_its_case() {
     for (text, properties) in texts {
         let base = base(text, properties);
         let mut forks = Forks::new(&base, None);
-        let cases = CrashPoints::new(&base, base.run_reference().1).cases(4);
+        let cases = base.run_reference().points.cases(4);
         assert_eq!(cases.len(), 4);
         for case in cases {
             let fork = forks.fork(&case).expect("it can fork");
@@ -257,8 +265,8 @@ fn told(base: &Base, outcome: &Outcome) -> String {
     report.tally.add(outcome.exercise.clone());
     let untested: Vec<String> =
         untested(base, &report, false).into_iter().map(|entry| entry.problem).collect();
-    let Outcome { case, broken, moments, .. } = outcome;
-    format!("{:?}", (base.words(case), broken, moments, report.tally.exercised, untested))
+    let Outcome { case, broken, situations, .. } = outcome;
+    format!("{:?}", (base.words(case), broken, situations, report.tally.exercised, untested))
 }
 
 #[test]
@@ -286,16 +294,9 @@ fn a_fork_with_any_steps_has_the_outcome_of_its_file() {
             }
             outcomes
         };
-        let (mut reference, changes) = base.run_reference();
-        reference.broken.clear();
-        search(
-            &base,
-            reference,
-            &CrashPoints::new(&base, changes),
-            1,
-            effort::cases(200) as usize,
-            &mut compare,
-        );
+        let mut reference = base.run_reference();
+        reference.outcome.broken.clear();
+        search(&base, &reference, 1, &[], Budget::of_runs(effort::cases(200) as usize), &mut compare);
         assert!(forked > 0, "{text}");
     }
 }
@@ -344,5 +345,6 @@ fn a_test_in_rust_finds_the_window_unless_it_spares_managers() {
     let spared = crashes_in(SCALED).spare_managers().check(&has_leader).expect("only workers crash");
     expect![[r#"
         no failure in 4 single faults at 1 moment and 12 timed crashes
-        Tasks ran in 16 of 16 cases (42 placed), and were hit by a fault or command in 6. Took effect: crash in 16."#]].assert_eq(&spared.to_string());
+        Tasks ran in 16 of 16 cases (42 placed), and were hit by a fault or command in 6. Took effect: crash in 16.
+        Reached: a Down node in 8, a starting task in 16, and 1 of their combinations. Never reached: an update; no leader; a drained node."#]].assert_eq(&spared.to_string());
 }

@@ -30,12 +30,14 @@ expect:
     let folder = with_file("storm-untested", "idle.yaml", text);
     let line = "idle.yaml --faults freeze,zone --runs 6";
     expect![[r#"
-        No failure of idle.yaml in 4 single faults at 2 moments and 2 of 18 pairs. But 5 items were not
-        tested, so the search fails.
+        No failure of idle.yaml in 4 single faults at 2 moments and 2 pairs. But 5 items were not tested, so
+        the search fails.
 
         2 expectations held in all of them.
-        Tasks ran in 6 of 6 cases (15 placed), and were hit by a fault or command in 6. Took effect: freeze
+        Tasks ran in 6 of 6 cases (16 placed), and were hit by a fault or command in 6. Took effect: freeze
         in 6.
+        Reached: a Down node in 4, a starting task in 6, and 1 of their combinations. Never reached: an
+        update; no leader; a drained node.
         Not tested: no case had `zone`. It needs enough runs and hosts in two zones, not all with a spared
                     manager. Otherwise leave it out.
         Not tested: no task of big ran in any case: no suitable node (insufficient resources on 2 nodes).
@@ -58,7 +60,7 @@ expect:
     let entries = answer["untested"].as_array().expect("it is a list").iter();
     let entries: Value =
         entries.map(|entry| json!([entry["kind"], entry["subject"], entry["line"]])).collect();
-    expect![[r#"[false,[["fault","zone",0],["service","big",0],["image","shop/wbe",3],["expectation","",8],["expectation","",10]],{"cases":6,"tasks_placed":15,"cases_with_tasks":6,"cases_with_hits":6,"took_effect":[{"kind":"freeze","cases":6}]}]"#]].assert_eq(&json!([answer["passed"], entries, answer["exercised"]]).to_string());
+    expect![[r#"[false,[["fault","zone",0],["service","big",0],["image","shop/wbe",3],["expectation","",8],["expectation","",10]],{"cases":6,"tasks_placed":16,"cases_with_tasks":6,"cases_with_hits":6,"took_effect":[{"kind":"freeze","cases":6}]}]"#]].assert_eq(&json!([answer["passed"], entries, answer["exercised"]]).to_string());
 
     // An added update gives the expectation of line 10 its evidence.
     assert!(!storm(&folder, "idle.yaml --faults update --runs 4").contains("idle.yaml:10"));

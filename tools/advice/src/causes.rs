@@ -10,6 +10,7 @@ use scenarios::runner::without::Fork;
 use sim_core::Recording;
 use sim_core::kernel::SortedSet;
 use sim_core::metrics::counterfactual::{Counterfactual, Omitted};
+use sim_core::model::command::{ServiceCommand, StackCommand};
 use sim_core::model::{DockerCommand, Fact, Fault};
 
 /// So many runs may lack the same commands and faults at different times, whatever they cost.
@@ -19,8 +20,23 @@ const ALIKE_MIN: u64 = 3;
 #[derive(PartialEq)]
 enum Kind<'a> {
     Command(&'a DockerCommand),
+    /// Any update of the service, or any deployment of the stack, with this name.
+    Release(&'a str),
     Fault(&'a Fault),
     Other(Omitted),
+}
+
+impl<'a> Kind<'a> {
+    /// Releases count as repetitions, although each has another image. A run without each of them would make the cost quadratic.
+    fn of_command(command: &'a DockerCommand) -> Self {
+        if let DockerCommand::Service(ServiceCommand::Update { service, .. }) = command {
+            Kind::Release(service)
+        } else if let DockerCommand::Stack(StackCommand::Deploy(deploy)) = command {
+            Kind::Release(&deploy.stack)
+        } else {
+            Kind::Command(command)
+        }
+    }
 }
 
 /// Adds to a run, which must have kept its facts, the further runs that its reports need to check its causes. They take at most half
@@ -66,7 +82,7 @@ fn count_alike(without: &[Omitted], tried: &SortedSet<Vec<Omitted>>, recording: 
         if let Some(Fact::Command { command, .. }) = recording.fact(*id).map(|record| &record.fact)
             && let Some(command) = recording.census.names().command(*command)
         {
-            return Kind::Command(command);
+            return Kind::of_command(command);
         }
         recording.census.faults().get(*id).map_or(Kind::Other(*part), |fault| Kind::Fault(&fault.kind))
     };

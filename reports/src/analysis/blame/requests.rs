@@ -52,7 +52,7 @@ struct RequestBlamer<'a, 't> {
 pub(super) fn blames<'a>(tasks: &Tasks<'a>) -> Vec<(&'a FactRecord, Blame)> {
     let recording = tasks.recording;
     let losses = recording.facts.iter().filter_map(|record| {
-        if let Fact::RequestsFailed(failed) = &record.fact { Some((record, failed)) } else { None }
+        if let Fact::RequestsFailed(failed) = &record.fact { Some((record, &**failed)) } else { None }
     });
     let is_change = |record: &&FactRecord| {
         matches!(record.fact, Fact::ServiceCreated { .. } | Fact::ServiceUpdated { .. })

@@ -6,6 +6,7 @@ use reports::analysis::untested::{Untested, UntestedKind};
 use sim_core::kernel::{SimTime, SortIndirect, SortedMap, SortedSet};
 
 use super::base::Base;
+use super::budget::Budget;
 use super::case::{Case, Outcome};
 use super::interrupts::RECOVERY_TICKS;
 use super::search::{Found, Level, Report, Run};
@@ -40,6 +41,7 @@ type Candidate = (String, Case);
 struct Search<'a> {
     base: &'a Base,
     run: Run<'a>,
+    budget: Budget,
     reference: Outcome,
     /// The properties that hold without a fault.
     unbroken: Vec<usize>,
@@ -51,12 +53,12 @@ struct Search<'a> {
     controllers: ControllerReport,
 }
 
-/// Tries at most `runs` cases against so many `properties`. `reference` is the outcome of the case without faults.
+/// Tries cases against so many `properties`. `reference` is the outcome of the case without faults.
 pub fn search_controllers(
     base: &Base,
     reference: Outcome,
     properties: usize,
-    runs: usize,
+    budget: Budget,
     run: Run<'_>,
 ) -> Report {
     let first_tick = base.controllers().iter().map(|controller| controller.from).min().unwrap_or_default();
@@ -66,6 +68,7 @@ pub fn search_controllers(
     let mut search = Search {
         base,
         run,
+        budget,
         unbroken: (0..properties).filter(|property| !reference.broken.contains(property)).collect(),
         judged: SortedSet::new(),
         visits: SortedMap::new(),
@@ -82,12 +85,13 @@ pub fn search_controllers(
     };
     // A controller that fails without any fault has to be repaired first.
     if search.controllers.defect.is_none() && search.report.broken_anyway.is_empty() {
-        search.try_levels(runs);
+        search.try_levels(budget.runs);
     }
     if search.controllers.defect.is_none() {
         search.repeat_decisive_run();
     }
-    Report { controllers: Some(search.controllers), ..search.report }
+    let needed = search.report.levels.iter().map(|level| level.all.unwrap_or(level.tried)).sum::<usize>();
+    Report { controllers: Some(search.controllers), to_repeat: budget.to_repeat(2 * needed), ..search.report }
 }
 
 impl Search<'_> {
@@ -103,7 +107,7 @@ impl Search<'_> {
             .iter()
             .map(|outcome| SimTime::from_secs(outcome.case.begin().as_nanos() / 1_000_000_000))
             .collect();
-        if has_pairs && !self.is_over() {
+        if has_pairs && !self.is_over() && !self.budget.is_out_of_time() {
             let pairs = passed.iter().flat_map(|single| self.interrupted(single)).collect();
             let pairs = self.ordered(pairs);
             self.try_level(pairs, runs - passed.len());
@@ -201,7 +205,7 @@ impl Search<'_> {
             {
                 self.add_finding(failed.clone());
             }
-            if self.is_over() {
+            if self.is_over() || self.budget.is_out_of_time() {
                 break;
             }
         }

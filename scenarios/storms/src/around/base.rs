@@ -16,13 +16,16 @@ use trials::{DELAY_MAX, Goal, Trial, Unsettled};
 
 use super::case::{Case, ControllerOutcome, Outcome};
 use super::changes::Changes;
-use super::exercise::{Ending, Exercise, StepObserver, expectation_lines};
+use super::crash_points::CrashPoints;
+use super::exercise::{Ending, Exercise, expectation_lines};
 use super::forks::CaseFork;
+use super::hints::Hint;
 use super::interrupts::{Interrupt, JUST_BEFORE_SECONDS};
-use super::moments::{Aim, Moment, Moments};
+use super::moments::{Aim, AimedSecond, Moments};
 use super::observer::{CaseObserver, ReferenceObserver};
 use super::own_run::{second, started, targets};
-use super::step::{Bounds, Step, Targets};
+use super::search::Reference;
+use super::step::{Bounds, LONG_SECONDS, Step, Targets};
 use super::survival::{Need, Survival};
 
 /// Seconds that a run goes on after its last repair, besides twice the time that its services took to start.
@@ -32,7 +35,7 @@ const HARNESS_RECOVERY_SECONDS: u64 = 3_600;
 /// Seconds after a repair at which a cluster is taken to be calm again.
 const CALM_AGAIN_SECONDS: u64 = 30;
 
-/// Runs of crash points, and forks with several steps, that go on until they have settled end at a multiple of this, so that many can share their past.
+/// Runs of crash points, that go on until they have settled end at a multiple of this, so that many can share their past.
 pub(super) const SHARED_END_SECONDS: u64 = 30;
 
 /// How often a case is run until its repairs succeed.
@@ -72,8 +75,8 @@ impl Case {
 
     /// Follows its steps through its run.
     #[must_use]
-    pub fn step_observer(&self, base: &Base) -> StepObserver {
-        StepObserver::new(self.steps.iter().map(|step| base.targets.planned(step)).collect())
+    pub fn observer(&self, base: &Base) -> CaseObserver {
+        CaseObserver::default().following(self.steps.iter().map(|step| base.targets.planned(step)))
     }
 }
 
@@ -96,6 +99,8 @@ pub struct Base {
     pub sites: SiteList,
     /// What its own run has not tested. Empty if the cases leave out parts of the file.
     pub(super) untested: Vec<Untested>,
+    /// Empty unless the cases have the expectations of the file, and no controllers.
+    pub(super) hints: Vec<Hint>,
     pub(super) targets: Targets,
     /// The second by which each service has started.
     pub(super) started: SortedMap<ServiceId, u64>,
@@ -167,6 +172,11 @@ impl Base {
             unchecked: Vec::new(),
             sites: sites_of_cluster(run.simulation.view()),
             untested: if is_whole { run.untested().to_vec() } else { Vec::new() },
+            hints: if is_rewritten || !scenario.controllers.is_empty() {
+                Vec::new()
+            } else {
+                Hint::all(&scenario, &run)
+            },
             targets: targets(&run, &started),
             work: work(&run.simulation),
             text,
@@ -246,7 +256,7 @@ impl Base {
     pub(super) fn moved(&self, case: &Case, time: SimTime) -> Option<Case> {
         let step = case.steps.first()?.moved_to(time);
         let is_possible = !self.is_too_late(time) && self.targets.is_possible(&step, &self.bounds);
-        is_possible.then(|| Case { steps: vec![step], change: None, ..case.unforked() })
+        is_possible.then(|| Case { steps: vec![step], change: None, is_guided: false, ..case.unforked() })
     }
 
     /// An end that leaves a case time to settle.
@@ -271,6 +281,9 @@ impl Base {
             .map(second)
             .chain(self.starts.iter().copied())
             .fold(second(self.targets.last_time(&case.steps)), u64::max);
+        // The cases that go on from one moment all get the time of the longest step, so that they can share their past.
+        let guided = case.steps.last().filter(|_| case.is_guided && settle > 0);
+        let last = guided.map_or(last, |step| last.max(second(step.time()) + LONG_SECONDS));
         let has_to_recover = settle > 0 && case.step_count() > 0 && !self.controllers().is_empty();
         let mut settled =
             if has_to_recover { last.max(second(self.recovered(case, &[]))) } else { last } + settle;
@@ -302,9 +315,9 @@ impl Base {
         self.edited(case, self.end(case))
     }
 
-    /// What all cases with this end have in common.
-    pub(super) fn without_steps(&self, end: SimTime) -> Scenario {
-        self.read(&self.edited(&Case::default(), end))
+    /// What all cases have in common that begin with some steps, and have this end.
+    pub(super) fn beginning_with(&self, steps: &[Step], end: SimTime) -> Scenario {
+        self.read(&self.edited(&Case::of(steps.to_vec()), end))
     }
 
     fn edited(&self, case: &Case, end: SimTime) -> String {
@@ -340,7 +353,7 @@ impl Base {
             if case.has_long_timeout {
                 self.extend_by_trial(&mut case);
             }
-            let mut observer = CaseObserver::new(case.moments(self), case.step_observer(self));
+            let mut observer = case.observer(self);
             let scenario = self.read(&self.text(&case));
             let run = runner::run(&scenario, RunOptions::default(), &mut observer);
             if attempts < REPAIR_ATTEMPTS
@@ -349,38 +362,53 @@ impl Base {
                 attempts += 1;
                 continue;
             }
-            let end = Ending::of(&run.recording.census)
-                .with_untested(run.untested(), &expectation_lines(&scenario));
-            let exercise = Exercise { steps: observer.steps, end };
-            let (broken, controllers) = (broken_properties(&run), controllers_of(&run, &scenario));
-            return Outcome { case, broken, moments: observer.moments, exercise, controllers };
+            return self.outcome(case, &run, observer, &scenario);
         }
     }
 
-    /// Runs the scenario without added steps, and collects the changes that crash points follow.
+    /// What the run of a case has shown.
+    fn outcome(&self, case: Case, run: &RunOutcome, observer: CaseObserver, scenario: &Scenario) -> Outcome {
+        let has_failed = |index: &usize| run.judgements[*index].verdict == Verdict::Failed;
+        let failed = (0..run.judgements.len()).filter(has_failed);
+        let end =
+            Ending::of(&run.recording.census).with_untested(run.untested(), &expectation_lines(scenario));
+        let end = end.with_hints(self.hint_periods(&run.judgements));
+        let (logs, facts) = (run.notes.controllers.clone(), &run.recording.facts);
+        Outcome {
+            case,
+            broken: failed.filter(|index| self.has_to_hold(*index)).collect(),
+            situations: observer.situations(self.hint_periods(&run.judgements), scenario.setup.until),
+            exercise: Exercise { steps: observer.steps, end },
+            controllers: ControllerOutcome::new(logs, &scenario.setup, facts, run.simulation.trace_hash()),
+        }
+    }
+
+    /// What observes the run without added steps.
     #[must_use]
-    pub fn run_reference(&self) -> (Outcome, Changes) {
-        let case = Case::default();
-        let mut observer = ReferenceObserver { moments: case.moments(self), changes: Changes::default() };
-        let scenario = self.read(&self.text(&case));
+    pub fn reference_observer(&self) -> ReferenceObserver {
+        let moments = Case::default().moments(self);
+        ReferenceObserver { case: CaseObserver::default(), moments, changes: Changes::default() }
+    }
+
+    /// Runs the scenario without added steps.
+    #[must_use]
+    pub fn run_reference(&self) -> Reference {
+        let mut observer = self.reference_observer();
+        let scenario = self.read(&self.text(&Case::default()));
         let run = runner::run(&scenario, RunOptions::default(), &mut observer);
-        let ReferenceObserver { moments, changes } = observer;
-        let (broken, controllers) = (broken_properties(&run), controllers_of(&run, &scenario));
-        (Outcome { case, broken, moments, exercise: Exercise::default(), controllers }, changes)
+        let outcome = self.outcome(Case::default(), &run, observer.case, &scenario);
+        Reference { outcome, moments: observer.moments, points: CrashPoints::new(self, observer.changes) }
     }
 
     /// Completes the fork of a case, with the outcome of [`Base::run`].
     #[must_use]
     pub fn run_fork(&self, case: Case, CaseFork { run, mut observer }: CaseFork) -> Outcome {
-        let lines = expectation_lines(run.scenario());
+        let scenario = run.scenario().clone();
         let run = run.finish(&mut observer);
         if self.targets.put_off_repairs(&mut case.steps.clone(), &observer.failed_commands) {
             return self.run(&case);
         }
-        let end = Ending::of(&run.recording.census).with_untested(run.untested(), &lines);
-        let exercise = Exercise { steps: observer.steps, end };
-        let controllers = ControllerOutcome::default();
-        Outcome { case, broken: broken_properties(&run), moments: observer.moments, exercise, controllers }
+        self.outcome(case, &run, observer, &scenario)
     }
 
     /// Lets a case go on until its services have all their replicas, or a trial shows that they will not get them.
@@ -408,15 +436,9 @@ impl Base {
         (is_recovery && !case.has_long_timeout).then(|| Case { has_long_timeout: true, ..case.unforked() })
     }
 
-    /// The number of cases with one step, without crash points. `reference` is the outcome of the case without steps.
-    #[must_use]
-    pub fn single_count(&self, reference: &Outcome) -> usize {
-        self.next(&reference.case, &reference.moments).count()
-    }
-
     /// All cases that add one step to `case`, at the usual moments and at those that its run has `offered`.
     pub fn next<'a>(&'a self, case: &'a Case, offered: &Moments) -> impl Iterator<Item = Case> + use<'a> {
-        let mut moments: Vec<Moment> = match case.steps.last() {
+        let mut moments: Vec<AimedSecond> = match case.steps.last() {
             None => self.starts.iter().map(|at| (*at, Aim::Calm)).collect(),
             Some(last) => {
                 let over = case.steps.iter().map(Step::end).max().filter(|end| *end < u64::MAX);
@@ -453,16 +475,6 @@ impl Base {
         let steps = steps.flat_map(|moment| self.targets.steps(&self.bounds, &case.steps, moment));
         steps.map(|step| Case::of(case.steps.iter().copied().chain([step]).collect()))
     }
-}
-
-/// The numbers of the expectations that have failed in a run.
-fn broken_properties(run: &RunOutcome) -> Vec<usize> {
-    (0..run.judgements.len()).filter(|index| run.judgements[*index].verdict == Verdict::Failed).collect()
-}
-
-fn controllers_of(run: &RunOutcome, scenario: &Scenario) -> ControllerOutcome {
-    let logs = run.notes.controllers.clone();
-    ControllerOutcome::new(logs, &scenario.setup, &run.recording.facts, run.simulation.trace_hash())
 }
 
 /// The services at the end of a run that have no need.

@@ -6,7 +6,8 @@ use sim_core::model::{Fact, FactRecord, Setup};
 
 use super::exercise::Exercise;
 use super::interrupts::Interrupt;
-use super::moments::{Aim, Moments};
+use super::moments::Aim;
+use super::situations::Situation;
 use super::step::Step;
 
 /// The steps that are added to the scenario, in order of time.
@@ -25,6 +26,8 @@ pub struct Case {
     pub(super) change: Option<String>,
     /// True if it need not be run from its text.
     pub(super) may_fork: bool,
+    /// True if its last step is aimed at a situation in the run of the others.
+    pub(super) is_guided: bool,
 }
 
 impl Case {
@@ -106,8 +109,8 @@ pub struct Outcome {
     pub case: Case,
     /// The numbers of the properties that it breaks, in order.
     pub broken: Vec<usize>,
-    /// Where another step can be aimed.
-    pub moments: Moments,
+    /// The situations of its run, until the search has learned from them.
+    pub situations: Vec<Situation>,
     /// What it has exercised, until the search has counted that.
     pub exercise: Exercise,
     /// What its controllers have done.

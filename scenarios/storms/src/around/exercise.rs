@@ -1,7 +1,7 @@
 //! What one case has exercised, read from the facts of its run: which steps took effect, what they hit, and which tasks ran.
 use reports::analysis::untested::{Untested, UntestedKind};
-use scenarios::Scenario;
 use scenarios::runner::RunObserver;
+use scenarios::{Periods, Scenario};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{CommandId, Fact, FactId, FactRecord, Fault, HostId, Place, ServiceMode};
@@ -68,6 +68,8 @@ pub struct Ending {
     pub(super) services: SortedMap<String, ServiceUse>,
     /// For each controller, whether docker has accepted one of its commands.
     pub controllers: Vec<bool>,
+    /// The places of the file's hints that have held.
+    pub(super) held: Vec<usize>,
     /// What the run has not tested. None if it has no such list, or one with the lines of another file.
     pub(super) gaps: Option<Vec<Gap>>,
 }
@@ -174,9 +176,16 @@ impl StepObserver {
     /// Follows these steps.
     #[must_use]
     pub fn new(planned: Vec<PlannedStep>) -> Self {
+        let mut observer = StepObserver::default();
+        observer.follow(planned);
+        observer
+    }
+
+    /// Also follows these steps.
+    pub(super) fn follow(&mut self, planned: impl IntoIterator<Item = PlannedStep>) {
         let followed =
             |plan| FollowedStep { plan, hit: None, faults: Vec::new(), command: None, has_succeeded: false };
-        StepObserver { steps: planned.into_iter().map(followed).collect(), ..StepObserver::default() }
+        self.steps.extend(planned.into_iter().map(followed));
     }
 
     /// How many of the steps have taken effect.
@@ -220,6 +229,13 @@ impl Ending {
             }
         }
         ending
+    }
+
+    /// Adds when the hints of the file have held.
+    #[must_use]
+    pub fn with_hints<'a>(self, hints: impl Iterator<Item = &'a Periods>) -> Self {
+        let held = hints.enumerate().filter(|(_, periods)| periods.has_held());
+        Ending { held: held.map(|(place, _)| place).collect(), ..self }
     }
 
     /// Adds what the run has not tested. `lines` are the [`expectation_lines`] of its scenario.

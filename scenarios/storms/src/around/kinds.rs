@@ -16,7 +16,7 @@ pub enum FaultKind {
     Partition,
     /// A container gets SIGKILL.
     KillTask,
-    /// All hosts of a zone lose power, in a cluster with several zones. It is not among the defaults.
+    /// All hosts of a zone lose power, in a cluster with several zones.
     ZoneOutage,
     /// The links between a host and all others are slow. It is not among the defaults.
     SlowLink,
@@ -69,6 +69,15 @@ pub enum StepKind {
     Command(CommandKind),
 }
 
+/// What a step does to which target, without its time and its details.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Move {
+    /// Its kind.
+    pub kind: StepKind,
+    /// The index of its host, zone, service or task.
+    pub target: usize,
+}
+
 impl StepKind {
     /// The faults, and then the commands.
     #[must_use]
@@ -95,6 +104,21 @@ impl StepKind {
 
     pub(super) fn is_fault(self) -> bool {
         matches!(self, Self::Fault(_))
+    }
+
+    /// The number of default kinds that the managers see alike. A search that balances kinds lets them share their turns.
+    pub(super) fn family_size(self) -> u64 {
+        use FaultKind::{Crash, Freeze, Kill, KillTask, Partition, SlowLink, Stop, ZoneOutage};
+        match self {
+            Self::Fault(Crash | Stop | Kill | ZoneOutage) => 4,
+            Self::Fault(Freeze | Partition | SlowLink) => 2,
+            Self::Fault(KillTask) | Self::Command(_) => 1,
+        }
+    }
+
+    /// True if it is aimed at one host.
+    pub(super) fn aims_at_host(self) -> bool {
+        !self.aims_at_service() && self != Self::Fault(FaultKind::ZoneOutage)
     }
 
     /// True if it is aimed at a service or a task, and not at hosts.

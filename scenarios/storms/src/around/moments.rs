@@ -1,4 +1,4 @@
-//! The moments of a run at which a further fault can matter most.
+//! The moments of a run at which a single fault can matter most.
 use scenarios::runner::RunObserver;
 use sim_core::kernel::SimTime;
 use sim_core::metrics::ObjectIndex;
@@ -22,6 +22,8 @@ pub enum Aim {
     Election,
     /// A task is replaced.
     Restart,
+    /// A task starts.
+    Start,
     /// A node has just come back.
     Return,
     /// The steps before are over, and have left the replicas where they went.
@@ -39,6 +41,7 @@ impl Aim {
             Aim::Update => ", during an update",
             Aim::Election => ", during an election",
             Aim::Restart => ", while a task is replaced",
+            Aim::Start => ", while a task starts",
             Aim::Return => ", just after a node has returned",
             Aim::Tick => ", shortly before a controller runs",
             Aim::Afterwards => ", after the repair",
@@ -47,14 +50,14 @@ impl Aim {
 }
 
 /// A whole second, and what goes on then.
-pub type Moment = (u64, Aim);
+pub(super) type AimedSecond = (u64, Aim);
 
 /// Collects the moments after a second from the facts of a run.
 #[derive(Clone, Debug)]
 pub struct Moments {
     after: u64,
     is_updating: bool,
-    pub(super) found: Vec<Moment>,
+    pub(super) found: Vec<AimedSecond>,
 }
 
 impl Moments {

@@ -1,15 +1,38 @@
-//! Tries single steps, then crash points, then pairs, then more, and reduces what breaks a property to the fewest steps.
+//! Tries single steps, then crash points, then what its guide proposes, and reduces what breaks a property to the fewest steps.
 
-use sim_core::kernel::{SimTime, SortedSet, Stream};
+use sim_core::kernel::{SimTime, SortIndirect, SortedSet, Stream};
 
 use super::aimed::ControllerReport;
 use super::base::{Base, Properties};
+use super::budget::Budget;
 use super::case::{Case, Outcome};
 use super::crash_points::{CrashPoints, PointCoverage, Share};
-use super::moments::Aim;
+use super::guide::Guide;
+use super::moments::{Aim, Moments};
+use super::situations::Situations;
 use super::step::Step;
 use super::tally::Tally;
 use super::window::Window;
+
+/// So many single steps or crash points run between two looks at the clock.
+const CHUNK: usize = 1_024;
+
+/// What the run without added steps has shown.
+pub struct Reference {
+    /// Its outcome.
+    pub outcome: Outcome,
+    /// The moments for single steps.
+    pub moments: Moments,
+    /// Its crash points.
+    pub points: CrashPoints,
+}
+
+impl Reference {
+    /// The cases with one step, without crash points.
+    pub fn singles<'a>(&'a self, base: &'a Base) -> impl Iterator<Item = Case> {
+        base.next(&self.outcome.case, &self.moments)
+    }
+}
 
 /// A case that breaks properties, and from which no step can be left out.
 #[derive(Clone, Debug)]
@@ -29,7 +52,7 @@ pub struct Found {
 pub struct Level {
     /// How many were run.
     pub tried: usize,
-    /// How many there are. Unknown unless all cases with fewer steps were run, since these offer the moments.
+    /// How many there are. Unknown for those of the guide, which chooses their moments.
     pub all: Option<usize>,
 }
 
@@ -50,6 +73,10 @@ pub struct Report {
     pub runs_for_all_points: Option<usize>,
     /// What the cases of the levels and of the crash points have exercised.
     pub tally: Tally,
+    /// Which situations they have reached.
+    pub situations: Situations,
+    /// The variables that repeat the search, if the environment has changed it.
+    pub to_repeat: Option<String>,
     /// Present after a search of controllers.
     pub controllers: Option<ControllerReport>,
 }
@@ -57,36 +84,45 @@ pub struct Report {
 /// Runs cases, and returns their outcomes in the order of the cases. A case that cannot be run is left out.
 pub(super) type Run<'a> = &'a mut dyn FnMut(Vec<Case>) -> Vec<Outcome>;
 
-/// Searches until all `properties` (their number) are broken, or `runs` cases were tried. `reference` is the outcome of the case
-/// without steps, and `points` are those of its run. The result is deterministic.
+/// Searches until all `properties` (their number) are broken, or the budget is spent. `claims` are the names of the hints that the
+/// runs have after those of the file. Without a time limit, the result is deterministic.
 pub fn search(
     base: &Base,
-    reference: Outcome,
-    points: &CrashPoints,
+    reference: &Reference,
     properties: usize,
-    runs: usize,
+    claims: &[String],
+    budget: Budget,
     run: Run<'_>,
 ) -> Report {
-    let unbroken: SortedSet<usize> =
-        (0..properties).filter(|property| !reference.broken.contains(property)).collect();
-    let report = Report { broken_anyway: reference.broken.clone(), ..Report::default() };
-    if unbroken.is_empty() {
-        return report;
+    let broken_anyway = reference.outcome.broken.clone();
+    let is_open = |property: &usize| !broken_anyway.contains(property);
+    let unbroken: SortedSet<usize> = (0..properties).filter(is_open).collect();
+    let report = Report { broken_anyway, ..Report::default() };
+    let hint_names = [base.hint_names(), claims.to_vec()].concat();
+    let guide = Guide::new(budget.seed, hint_names.len());
+    let mut search = Search { base, run, budget, runs: budget.runs, unbroken, guide, report };
+    if search.is_done() {
+        return search.report;
     }
-    let mut search = Search { base, run, runs, unbroken, report };
-    // Single steps come first. If they have to be sampled anyway, they leave up to half of the runs to crash points.
-    let reserved = if base.single_count(&reference) > runs { points.case_count().min(runs / 2) } else { 0 };
-    let singles = search.try_level(&[reference], 1, runs - reserved);
-    search.report.moments = singles.iter().map(|outcome| outcome.case.steps[0].time()).collect();
-    let crashes = search.try_crash_points(points, &singles);
-    let known: Vec<Outcome> = singles.iter().cloned().chain(crashes).collect();
-    let mut parents = singles;
-    for steps in 2..=base.bounds.steps {
-        // Each level leaves a quarter to the next.
-        let share = if steps == base.bounds.steps { search.runs } else { (search.runs * 3).div_ceil(4) };
-        parents = search.try_level(&parents, steps, share);
-    }
-    search.measure_windows(&known, runs / 2);
+    search.guide.learn(base, &reference.outcome.case, false, &reference.outcome.situations);
+
+    // Single steps come first. With hints, they leave at least half of the runs to the guide.
+    let is_guided = !hint_names.is_empty();
+    let for_guide = if is_guided { budget.runs / 2 } else { 0 };
+    let (singles, points) = (reference.singles(base).count(), reference.points.case_count());
+    search.runs -= for_guide;
+    // If they have to be sampled anyway, they leave up to half of their runs to crash points.
+    let for_points = if singles > search.runs { points.min(search.runs / 2) } else { 0 };
+    let mut known = search.try_singles(reference, search.runs - for_points);
+    known.extend(search.try_crash_points(&reference.points, &known));
+    let report = &mut search.report;
+    report.runs_for_all_points = report.runs_for_all_points.map(|runs| runs * (1 + usize::from(is_guided)));
+
+    search.runs += for_guide;
+    search.follow_guide();
+    search.report.situations = search.guide.situations(&hint_names);
+    search.report.to_repeat = budget.to_repeat((budget.runs - search.runs).max(2 * (singles + points)));
+    search.measure_windows(&known, budget.runs / 2);
     search.report
 }
 
@@ -102,38 +138,81 @@ impl Report {
 struct Search<'a> {
     base: &'a Base,
     run: Run<'a>,
+    budget: Budget,
     /// How many more cases may be tried.
     runs: usize,
     unbroken: SortedSet<usize>,
+    guide: Guide<Case>,
     report: Report,
 }
 
 impl Search<'_> {
-    /// Runs new cases, and counts what they have exercised.
+    /// True once nothing is left to break. Goals alone are only searched for as long as nothing has failed.
+    fn is_done(&self) -> bool {
+        let has_failed = !self.report.found.is_empty() || !self.report.broken_anyway.is_empty();
+        self.unbroken.iter().all(|property| has_failed && !self.base.has_to_hold(*property))
+    }
+
+    /// Runs new cases for as long as there is time, counts what they have exercised, and lets the guide learn from them.
     fn try_cases(&mut self, cases: Vec<Case>) -> Vec<Outcome> {
-        let mut outcomes = (self.run)(cases);
-        for outcome in &mut outcomes {
-            self.report.tally.add(std::mem::take(&mut outcome.exercise));
+        let mut outcomes = Vec::new();
+        for chunk in cases.chunks(CHUNK) {
+            // Even the shortest time is enough for the first cases.
+            if self.report.tally.exercised.cases > 0 && self.budget.is_out_of_time() {
+                break;
+            }
+            self.runs -= chunk.len();
+            for mut outcome in (self.run)(chunk.to_vec()) {
+                self.report.tally.add(std::mem::take(&mut outcome.exercise));
+                self.guide.count(&outcome.situations);
+                self.guide.learn(self.base, &outcome.case, true, &std::mem::take(&mut outcome.situations));
+                outcomes.push(outcome);
+            }
         }
         outcomes
     }
 
-    /// Tries at most `share` of the cases that add a step to one of the `parents`, and then have so many `steps`.
-    fn try_level(&mut self, parents: &[Outcome], steps: usize, share: usize) -> Vec<Outcome> {
-        let base = self.base;
-        let all = || parents.iter().flat_map(|parent| base.next(&parent.case, &parent.moments));
-        let count = if self.unbroken.is_empty() || share == 0 { 0 } else { all().count() };
-        if count == 0 {
+    /// Tries at most `share` of the single steps.
+    fn try_singles(&mut self, reference: &Reference, share: usize) -> Vec<Outcome> {
+        let count = reference.singles(self.base).count();
+        if count == 0 || share == 0 {
             return Vec::new();
         }
-        let chosen = sample(count, share, steps);
-        self.runs -= chosen.len();
-        let cases = all().enumerate().filter(|(index, _)| chosen.contains(index));
+        let chosen = sample(count, share, self.budget.seed);
+        let cases = reference.singles(self.base).enumerate().filter(|(index, _)| chosen.contains(index));
         let outcomes = self.try_cases(cases.map(|(_, case)| Case { may_fork: true, ..case }).collect());
-        let is_known = self.report.levels.iter().all(|level| level.all == Some(level.tried));
-        self.report.levels.push(Level { tried: outcomes.len(), all: is_known.then_some(count) });
-        self.report.found.extend(findings(base, outcomes.clone(), &mut self.unbroken, self.run));
+        self.report.levels.push(Level { tried: outcomes.len(), all: Some(count) });
+        self.report.moments = outcomes.iter().map(|outcome| outcome.case.steps[0].time()).collect();
+        self.report.found.extend(findings(self.base, outcomes.clone(), &mut self.unbroken, self.run));
         outcomes
+    }
+
+    /// Tries the cases of the guide, which learns from each batch.
+    fn follow_guide(&mut self) {
+        let first = self.runs;
+        while self.runs > 0 && !self.is_done() {
+            let size = Guide::<Case>::batch_size(first - self.runs);
+            // A batch is cut afterwards, so that a smaller budget only ends the same sequence earlier.
+            let cases = self.guide.next_cases(self.base, size).into_iter().flatten().take(self.runs);
+            let outcomes = self.try_cases(cases.collect());
+            if outcomes.is_empty() {
+                break;
+            }
+            outcomes.iter().for_each(|outcome| self.count(&outcome.case));
+            self.report.found.extend(findings(self.base, outcomes, &mut self.unbroken, self.run));
+        }
+        self.report.found.sort_indirect_by_key(|found| found.case.step_count());
+    }
+
+    /// Counts a case of the guide among those with as many steps.
+    fn count(&mut self, case: &Case) {
+        let Report { levels, moments, .. } = &mut self.report;
+        levels.resize(levels.len().max(case.step_count()), Level { tried: 0, all: None });
+        let level = &mut levels[case.step_count() - 1];
+        *level = Level { tried: level.tried + 1, all: level.all.map(|all| all + 1) };
+        if let [only] = case.steps[..] {
+            moments.insert(only.time());
+        }
     }
 
     /// Tries as many crash points as the runs allow, against the properties that no crash among the `singles` has broken. That
@@ -153,7 +232,6 @@ impl Search<'_> {
             self.report.runs_for_all_points = Some(all_singles + points.case_count());
         }
         let cases = points.cases(if open.is_empty() { 0 } else { self.runs });
-        self.runs -= cases.len();
         let outcomes = self.try_cases(cases);
         self.report.crash_points = points.coverage(outcomes.iter().map(|outcome| &outcome.case));
         self.report.found.extend(findings(self.base, outcomes.clone(), &mut open, self.run));
@@ -191,9 +269,9 @@ fn breaks_any(base: &Base, outcome: &Outcome, properties: &[usize]) -> Option<bo
     verdict
 }
 
-/// A uniform sample of at most `most` of the numbers below `count`, by Floyd's algorithm. `level` is the seed.
-fn sample(count: usize, most: usize, level: usize) -> SortedSet<usize> {
-    let mut random = Stream::named(level as u64, "cases");
+/// A uniform sample of at most `most` of the numbers below `count`, by Floyd's algorithm.
+fn sample(count: usize, most: usize, seed: u64) -> SortedSet<usize> {
+    let mut random = Stream::named(seed.wrapping_add(1), "cases");
     let mut chosen = SortedSet::new();
     for limit in count.saturating_sub(most)..count {
         if !chosen.insert(random.below(limit as u64 + 1) as usize) {
@@ -273,7 +351,7 @@ fn findings(
 #[must_use]
 pub fn simpler(base: &Base, case: &Case) -> Vec<Case> {
     let changed = |change: &dyn Fn(&mut Case)| {
-        let mut simpler = case.clone();
+        let mut simpler = Case { is_guided: false, ..case.clone() };
         change(&mut simpler);
         simpler
     };
@@ -294,7 +372,7 @@ pub fn simpler(base: &Base, case: &Case) -> Vec<Case> {
     }
 }
 
-/// `46 single faults at 2 moments, 120 timed crashes, 2000 of 31000 pairs and 500 triples`
+/// `46 single faults at 2 moments, 120 timed crashes, 2000 pairs and 500 triples`
 #[must_use]
 pub fn coverage(report: &Report) -> String {
     let number =

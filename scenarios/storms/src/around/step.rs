@@ -2,18 +2,18 @@
 use std::ops::Range;
 
 use reports::phrases::list;
-use scenarios::runner::paused::AddedEntry;
+use scenarios::cluster::AddedEntry;
 use scenarios::shell::quote;
 use serde_json::{Map, Value, json};
 use sim_core::kernel::{SimDuration, SimTime, SortIndirect};
 
 use super::exercise::{PlannedStep, Target};
-use super::kinds::{CommandKind, FaultKind, StepKind as Kind, host_fault};
-use super::moments::{Aim, Moment};
+use super::kinds::{CommandKind, FaultKind, Move, StepKind as Kind, host_fault};
+use super::moments::{Aim, AimedSecond};
 use super::observer::SentCommand;
 
 /// The time until a step is repaired, long enough for Swarm to replace tasks.
-const LONG_SECONDS: u64 = 60;
+pub(super) const LONG_SECONDS: u64 = 60;
 /// The time until a brief crash is repaired, too short for Swarm to notice.
 pub(super) const SHORT_SECONDS: u64 = 5;
 /// After the repair of a manager, commands work again within so many seconds.
@@ -148,6 +148,10 @@ impl Step {
         Step { at, offset: time.since(SimTime::from_secs(at)), aim: Aim::Calm, ..self }
     }
 
+    pub(super) fn to_move(self) -> Move {
+        Move { kind: self.kind, target: self.target }
+    }
+
     /// True if two steps differ at most in their time.
     pub(super) fn does_the_same_as(&self, other: &Step) -> bool {
         (self.kind, self.target, self.lasts) == (other.kind, other.target, other.lasts)
@@ -164,7 +168,7 @@ impl Step {
 
     /// The index of the host that it hits. None if it hits a zone, a service or a task.
     pub(super) fn host(&self) -> Option<usize> {
-        (!self.kind.aims_at_service() && !self.is_zone_outage()).then_some(self.target)
+        self.kind.aims_at_host().then_some(self.target)
     }
 
     fn is_zone_outage(&self) -> bool {
@@ -189,7 +193,7 @@ impl Step {
 
 impl Targets {
     /// All steps that can follow others at a moment, the most common first.
-    pub(super) fn steps(&self, bounds: &Bounds, before: &[Step], (at, aim): Moment) -> Vec<Step> {
+    pub(super) fn steps(&self, bounds: &Bounds, before: &[Step], (at, aim): AimedSecond) -> Vec<Step> {
         let in_force = || before.iter().filter(|step| step.end() > at);
         if in_force().count() >= bounds.at_once || before.len() >= bounds.steps {
             return Vec::new();
@@ -314,6 +318,14 @@ impl Targets {
         has_changed
     }
 
+    /// True if the last of some steps neither puts off the repair of an earlier one, nor has to wait for one.
+    pub(super) fn is_last_independent(&self, steps: &[Step]) -> bool {
+        let (earlier, last) = steps.split_at(steps.len() - 1);
+        [earlier, last].into_iter().all(|part| {
+            part.iter().all(|step| self.repair_second(step, part) == self.repair_second(step, steps))
+        })
+    }
+
     /// When some steps begin or are repaired.
     pub(super) fn times(&self, steps: &[Step]) -> impl Iterator<Item = SimTime> {
         let repairs = steps.iter().filter_map(|step| Some(step.time_in(self.repair_second(step, steps)?)));
@@ -406,11 +418,7 @@ impl Targets {
 
     /// The same entries for a file.
     pub(super) fn entries(&self, steps: &[Step]) -> Vec<Value> {
-        let written = |(at, entry): (SimTime, AddedEntry)| match entry {
-            AddedEntry::Fault(fault) => json!({ "at": at.to_string(), "fault": fault }),
-            AddedEntry::Docker(line) => json!({ "at": at.to_string(), "docker": line }),
-        };
-        self.added_entries(steps).into_iter().map(written).collect()
+        self.added_entries(steps).iter().map(|(at, entry)| entry.at(*at)).collect()
     }
 
     /// `at 16 s, during an update: worker-1 loses power for 60 s`. At a crash point, `change` says what has just happened.

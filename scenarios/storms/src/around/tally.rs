@@ -85,6 +85,8 @@ pub struct Tally {
     controllers: Vec<bool>,
     /// The earliest time at which a step has taken effect.
     pub(super) first_effect: Option<SimTime>,
+    /// The places of the file's hints that have held in any case.
+    pub(super) held: SortedSet<usize>,
     /// What every run with such a list has left untested.
     pub(super) gaps: Option<Vec<Gap>>,
 }
@@ -129,6 +131,7 @@ impl Tally {
             sum.has_run |= usage.has_run;
             sum.keeps_running |= usage.keeps_running;
         }
+        self.held.extend(end.held);
         self.controllers.resize(end.controllers.len(), false);
         for (sum, has_acted) in self.controllers.iter_mut().zip(end.controllers) {
             *sum |= has_acted;

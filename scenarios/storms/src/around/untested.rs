@@ -17,7 +17,7 @@ pub fn untested(base: &Base, report: &Report, has_policy: bool) -> Vec<Untested>
     }
     let found = report.found.iter().flat_map(|finding| &finding.broken);
     let broken: SortedSet<usize> = found.chain(&report.broken_anyway).copied().collect();
-    if !broken.is_empty() && broken.len() == base.property_count() {
+    if !broken.is_empty() && broken.len() + base.goals().count() == base.property_count() {
         return Vec::new();
     }
     let mut list = report.tally.unreached(&wanted_kinds(base), has_policy);
@@ -31,7 +31,13 @@ pub fn untested(base: &Base, report: &Report, has_policy: bool) -> Vec<Untested>
     let inputs = base.untested.iter().filter(|input| input.kind != UntestedKind::Expectation);
     list.extend(inputs.filter(|input| gaps.iter().any(|gap| gap.is_like(input, None))).cloned());
     for index in (0..base.property_count()).filter(|index| !broken.contains(index)) {
-        list.extend(too_early(base, report, index).or_else(|| without_evidence(base, gaps, index)));
+        if base.has_to_hold(index) {
+            list.extend(too_early(base, report, index).or_else(|| without_evidence(base, gaps, index)));
+        } else if !is_reached(base, report, index) {
+            let fix = "Allow more runs or more kinds of faults, or let it last longer.";
+            let never = entry(UntestedKind::Expectation, "", "this `sometimes` has held in no case", fix);
+            list.push(about_property(base, index, never));
+        }
     }
     list
 }
@@ -45,11 +51,30 @@ pub fn is_vacuous(base: &Base, report: &Report, list: &[Untested]) -> bool {
         unjudged > 0 && unjudged >= base.property_count() && base.properties != Properties::OfFileAndHarness;
     let has_nothing_to_survive = base.properties == Properties::Survival && base.survival.is_empty();
     let reaches_nothing = report.controllers.is_none() && report.tally.reaches_nothing(&wanted_kinds(base));
+    let misses_goal = base.missed_goals(report) > 0;
     !list.is_empty()
-        && (list.iter().any(is_of_input) || judges_nothing || has_nothing_to_survive || reaches_nothing)
+        && (list.iter().any(is_of_input)
+            || misses_goal
+            || judges_nothing
+            || has_nothing_to_survive
+            || reaches_nothing)
+}
+
+/// True if any case has reached the `sometimes` expectation with this index.
+fn is_reached(base: &Base, report: &Report, index: usize) -> bool {
+    base.hints
+        .iter()
+        .position(|hint| hint.index == index)
+        .is_some_and(|hint| report.tally.held.contains(&hint))
 }
 
 impl Base {
+    /// The number of goals that no case has reached.
+    #[must_use]
+    pub fn missed_goals(&self, report: &Report) -> usize {
+        self.goals().filter(|goal| !is_reached(self, report, *goal)).count()
+    }
+
     /// True if an entry is about an input of the scenario itself.
     #[must_use]
     pub fn has_no_effect(&self, entry: &Untested) -> bool {

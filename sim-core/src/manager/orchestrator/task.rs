@@ -33,7 +33,7 @@ impl NewTask {
             spec_version: service.spec_version,
             service_annotations: Arc::new(spec.annotations.clone()),
             endpoint: Some(Arc::new(endpoint)),
-            log_driver: spec.task.log_driver.clone().or_else(cluster_default),
+            log_driver: spec.task.log_driver.clone().or_else(cluster_default).map(Arc::new),
             job_iteration: *iteration,
             desired_state: released_state(*iteration),
             ..Task::new(id, Arc::clone(&spec.task), now)

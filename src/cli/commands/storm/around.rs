@@ -9,8 +9,8 @@ use scenarios::budget::Share;
 use scenarios::{Scenario, ScenarioOptions, zones};
 use sim_core::kernel::SortIndirect;
 use storms::around::{
-    Base, Bounds, CONTROLLER_RUNS, Case, CaseFork, Changes, CommandKind, CrashPoints, FaultKind, Forks,
-    Outcome, Properties, RECOVERY_TICKS, Report, is_vacuous, search, search_controllers, untested,
+    Base, Bounds, Budget, CONTROLLER_RUNS, Case, CaseFork, CommandKind, FaultKind, Forks, Outcome,
+    Properties, RECOVERY_TICKS, Reference, Report, is_vacuous, search, search_controllers, untested,
 };
 
 use super::super::{scenario_folder, simulate};
@@ -82,15 +82,23 @@ pub(super) fn run(
             format!("{} has neither an expectation nor a service that should keep running", source.label);
         return Err(CliError::refused(problem, "write what must hold under `expect` in a scenario"));
     }
-    let (reference, changes) = simulate(&scenario, &source.label, || {
+    let reference = simulate(&scenario, &source.label, || {
         progress::counting("run 2 of 2 without faults", progress::Unit::VirtualSeconds, || {
             base.run_reference()
         })
     })?;
-    let runs = runs.map(|runs| runs as usize);
-    let mut found = match base.controllers() {
-        [] => search_cluster(&base, reference, changes, runs, jobs),
-        _ => search_with_controllers(&base, reference, runs, jobs)?,
+    let has_controllers = !base.controllers().is_empty();
+    let mut budget = Budget::from_environment(if has_controllers {
+        CONTROLLER_RUNS
+    } else {
+        default_runs(&base, &reference)
+    })
+    .map_err(|problem| CliError::refused(problem, "correct the variable, or unset it"))?;
+    budget.runs = runs.map_or(budget.runs, |runs| runs as usize);
+    let mut found = if has_controllers {
+        search_with_controllers(&base, reference.outcome, budget, jobs)?
+    } else {
+        search_cluster(&base, &reference, budget, jobs)
     };
     if !found.has_tried_anything() && found.broken_anyway.is_empty() {
         if found.controllers.is_some() {
@@ -120,7 +128,7 @@ pub(super) fn run(
     let files = found.found.iter().zip(1..).map(|(finding, number)| {
         let text = format!(
             "{MARK} The next search of this input replaces or removes it, unless you edit or rename it.\n{}",
-            base.text(&finding.case)
+            base.counterexample(&finding.case)
         );
         (format!("{number}-{}.yaml", scenario.name), text)
     });
@@ -170,31 +178,22 @@ fn check_controllers(scenario: &Scenario, label: &str, arguments: &AroundArgumen
     Ok(())
 }
 
-fn search_cluster(
-    base: &Base,
-    reference: Outcome,
-    changes: Changes,
-    runs: Option<usize>,
-    jobs: Option<u16>,
-) -> Report {
-    let points = CrashPoints::new(base, changes);
-    let runs = runs.unwrap_or_else(|| default_runs(base, &reference, &points));
+fn search_cluster(base: &Base, reference: &Reference, budget: Budget, jobs: Option<u16>) -> Report {
     let bar = progress::growing_bar("runs");
     parallel::run(jobs, &bar, || {
-        search(base, reference, &points, base.property_count(), runs, &mut |cases| run_all(base, cases, &bar))
+        search(base, reference, base.property_count(), &[], budget, &mut |cases| run_all(base, cases, &bar))
     })
 }
 
 fn search_with_controllers(
     base: &Base,
     reference: Outcome,
-    runs: Option<usize>,
+    budget: Budget,
     jobs: Option<u16>,
 ) -> Result<Report, CliError> {
-    let runs = runs.unwrap_or(CONTROLLER_RUNS);
-    let bar = progress::bar(0, &format!("{{pos}} of at most {runs} runs, {{elapsed}}"));
+    let bar = progress::bar(0, &format!("{{pos}} of at most {} runs, {{elapsed}}", budget.runs));
     let report = parallel::run(jobs, &bar, || {
-        search_controllers(base, reference, base.property_count(), runs, &mut |cases| {
+        search_controllers(base, reference, base.property_count(), budget, &mut |cases| {
             run_all(base, cases, &bar)
         })
     });
@@ -209,10 +208,10 @@ fn search_with_controllers(
 }
 
 /// As many runs as take a few seconds, and up to as many again for crash points.
-fn default_runs(base: &Base, reference: &Outcome, points: &CrashPoints) -> usize {
+fn default_runs(base: &Base, reference: &Reference) -> usize {
     let runs = Share::StormCases.runs(base.work + WORK_BESIDES).max(RUNS_MIN) as usize;
-    let for_points = points.case_count().min(runs);
-    let singles = base.single_count(reference);
+    let for_points = reference.points.case_count().min(runs);
+    let singles = reference.singles(base).count();
     // Single faults are all tried if they fit, which must not be at the expense of the points.
     let for_others = if singles <= runs + for_points { runs.max(singles) } else { runs };
     for_others + for_points

@@ -14,7 +14,8 @@ use reports::{Tone, counted, on_one_line, plural};
 use serde_json::{Value, json};
 use sim_core::kernel::SortedSet;
 use storms::around::{
-    Base, ControllerReport, Exercised, Found, Need, RECOVERY_TICKS, Report, Window, coverage, noun,
+    Base, ControllerReport, Exercised, Found, Need, RECOVERY_TICKS, Report, Situations, Window, coverage,
+    noun,
 };
 use trials::whole_seconds;
 
@@ -72,6 +73,10 @@ impl Answer<'_> {
             ));
         }
         blocks.push(Block::Gap);
+        let to_repeat = report.to_repeat.as_ref().filter(|_| !self.has_passed());
+        blocks.extend(
+            to_repeat.map(|variables| Block::plain(format!("To repeat this search, set {variables}"))),
+        );
         if let Some(controllers) = &report.controllers {
             blocks.extend(self.untested_blocks());
             blocks.extend(limits_of_search(base, report, controllers).into_iter().map(Block::faint));
@@ -82,6 +87,10 @@ impl Answer<'_> {
         );
         if report.has_tried_anything() {
             blocks.push(Block::plain(report.tally.exercised.to_string()));
+            // What was never reached only qualifies what has held.
+            if report.found.is_empty() || base.goals().next().is_some() {
+                blocks.push(Block::plain(report.situations.to_string()));
+            }
         }
         blocks.extend(self.untested_blocks());
         blocks.extend(moments::sentences(report).into_iter().map(Block::plain));
@@ -134,6 +143,8 @@ impl Answer<'_> {
             "moments_ns": report.moments.iter().map(|time| time.as_nanos()).collect::<Value>(),
             "crash_points": moments::crash_points_json(&report.crash_points),
             "exercised": exercised_json(&report.tally.exercised),
+            "situations": situations_json(&report.situations),
+            "to_repeat": report.to_repeat,
             "untested": untested.iter().map(Untested::json).collect::<Value>(),
             "unchecked": base.unchecked,
             "assumptions": assumptions(base, report, source),
@@ -193,8 +204,9 @@ fn finding_json(finding: &Finding) -> Value {
 fn what_held(base: &Base, report: &Report, untested: &[Untested]) -> String {
     let found = report.found.iter().flat_map(|finding| &finding.broken);
     let broken: SortedSet<usize> = found.chain(&report.broken_anyway).copied().collect();
+    let binding = (0..base.property_count()).filter(|index| base.has_to_hold(*index)).count();
     let idle = untested.iter().filter(|entry| entry.kind == UntestedKind::Expectation).count();
-    let held = (base.property_count() - broken.len() - idle) as u64;
+    let held = (binding + base.missed_goals(report).min(idle) - broken.len() - idle) as u64;
     let tried = coverage(report);
     match (!report.has_tried_anything(), broken.is_empty()) {
         (true, _) => String::new(),
@@ -214,6 +226,12 @@ fn exercised_json(exercised: &Exercised) -> Value {
         "cases_with_hits": exercised.cases_with_hits,
         "took_effect": kinds.collect::<Value>(),
     })
+}
+
+fn situations_json(Situations { reached, never, .. }: &Situations) -> Value {
+    let reached =
+        reached.iter().map(|(conditions, cases)| json!({ "conditions": conditions, "cases": cases }));
+    json!({ "reached": reached.collect::<Value>(), "never": never })
 }
 
 /// A sentence for each assumption and limit of the search.
