@@ -1,11 +1,14 @@
-name: swarm-sim plan
-description: Simulates the deployment of changed Docker Swarm stacks, and comments on the pull request.
+name: swarm-sim
+description: Simulates the deployment of changed Docker Swarm stacks and comments on the pull request, or runs a suite of scenarios.
 inputs:
   files:
     description: Stack files or patterns, separated by spaces or lines. Each file is a stack.
     default: ""
   arguments:
     description: Further arguments of `swarm-sim plan`, with quotes as in a shell, such as `--stack shop -c base.yml -c prod.yml`.
+    default: ""
+  test:
+    description: Scenario files or folders for `swarm-sim test`, and its options, such as `scenarios --seeds 0..20`. Failures appear at their lines. No plan is made unless `files` or `arguments` is set too.
     default: ""
   base:
     description: The branch, tag or commit that is deployed now. The target branch of a pull request counts as it was when the checkout was merged, and a merge queue compares with the base of its group. Not used if `arguments` has `--cluster` or `--was`.
@@ -54,7 +57,14 @@ runs:
       with:
         path: ${{ steps.download.outputs.folder }}
         key: ${{ steps.download.outputs.key }}
+    - if: inputs.test != ''
+      shell: bash
+      run: bash "$GITHUB_ACTION_PATH/tools/action/test"
+      env:
+        SWARM_SIM_FOLDER: ${{ steps.download.outputs.folder }}
+        SWARM_SIM_TEST: ${{ inputs.test }}
     - id: plan
+      if: ${{ !cancelled() && steps.download.outcome == 'success' && (inputs.test == '' || inputs.files != '' || inputs.arguments != '') }}
       shell: bash
       run: bash "$GITHUB_ACTION_PATH/tools/action/plan"
       env:

@@ -124,6 +124,16 @@ def releases(count: int) -> Json:
     return scenario([create, traffic("web:80", 2, 60 * count), *updates])
 
 
+def suite(count: int) -> Command:
+    """A folder of scenarios that share one base."""
+    files: Json = {"base.yaml": scenario([docker("service create --name web --replicas 5 app")])}
+    for number in range(count):
+        crash = {"at": f"{10 + number % 10}s", "fault": {"crash": f"worker-{1 + number % 5}"}}
+        expect = {"at": "60s", "service": "web", "per": "node", "alive": {"max": 2}}
+        files[f"s{number}.yaml"] = {"extends": "base.yaml", "timeline": [crash], "expect": [expect]}
+    return files, ["test", ".", "--format", "junit"]
+
+
 def requests(count: int) -> Command:
     crash = {"at": "25s", "fault": {"crash": "worker-2"}}
     create = docker("service create --name web --replicas 8 -p 80:80 app")
@@ -262,6 +272,7 @@ LOADS = [
     Load("audit", 5, lambda count: ({"dump.json": dumped_services(count)}, ["audit", "dump.json"])),
     Load("audit-of-more-nodes", 5, audit_of_growing_cluster, slack=3),
     Load("doctor", 20, lambda count: ({"dump.json": dumped_services(count, 10)}, ["doctor", "dump.json"])),
+    Load("suite", 100, suite),
     Load("shell", 100, shell),
     Load("size", 5, lambda count: ({"stack.yml": stack(count, 1)}, ["size", "stack.yml"])),
     Load("kubernetes", 30, beside_kubernetes),

@@ -11,7 +11,7 @@ plan:
     - apt-get update && apt-get install -y jq
   script:
     # Takes the program of a release if its checksum is right. Otherwise it builds one, unless the cache has that commit.
-    - |
+    - &install |
       name=swarm-sim-${SWARM_SIM_REF#v}-$(uname -m)-unknown-linux-gnu folder=$(mktemp -d)
       release=${SWARM_SIM_REPOSITORY%.git}/releases/download/$SWARM_SIM_REF
       download() {
@@ -49,3 +49,28 @@ plan:
       if [ -z "${PLAN_TOKEN:-}" ]; then echo "The plan is only in this log, because PLAN_TOKEN is not set."
       elif ! comment; then echo "The plan is only in this log, because commenting failed."; fi
       exit "$code"
+
+# Runs the folder `scenarios` with twenty seeds. The merge request lists the failed tests, and marks their lines.
+scenarios:
+  extends: plan
+  rules:
+    - exists: [scenarios/**/*]
+  script:
+    - *install
+    - |
+      suite() { env -u PLAN_TOKEN "$program" test scenarios --seeds 0..20 "$@"; }
+      code=0
+      suite --format junit > junit.xml || code=$?
+      echo '[]' > lines.json
+      if [ "$code" = 1 ]; then
+        suite --format json > failures.json || true
+        jq -r '.scenarios[] | .name as $name | .failures[] | "FAIL \($name)\n\(.text)"' failures.json
+        jq '[.scenarios[] | .name as $name | .failures[] | .replay as $replay | .problems[] | {
+          description: "\($name): \(.message). To replay it: \($replay)", check_name: .kind, severity: "major",
+          fingerprint: "\($replay) \(.file):\(.line) \(.message)", location: { path: .file, lines: { begin: (.line // 1) } }
+        }]' failures.json > lines.json
+      fi
+      exit "$code"
+  artifacts:
+    when: always
+    reports: { junit: junit.xml, codequality: lines.json }

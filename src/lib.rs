@@ -151,9 +151,9 @@ pub mod model;
 
 pub use reports::{Text, Tone};
 pub use scenarios::cluster::{
-    Claim, Cluster, ClusterBuilder, CommandFailure, CommandOutput, Controller, Harness, InvariantFailure,
-    Machine, NodeStatus, NotConverged, NotReached, QueryError, Requests, RunFailure, Service, ServiceStatus,
-    TaskStatus, millis, secs,
+    Claim, Cluster, ClusterBuilder, CommandFailure, CommandOutput, Controller, GroupTasks, Harness,
+    InvariantFailure, Machine, NodeStatus, NotConverged, NotReached, QueryError, Requests, RunFailure,
+    Service, ServiceStatus, TaskStatus, millis, secs,
 };
 pub use scenarios::{ManagerCondition, NotSaved, Scenario, ScenarioErrors, ScenarioOptions};
 pub use sim_core::kernel::{SimDuration, SimTime};
@@ -251,9 +251,9 @@ pub mod scenario {
     pub use scenarios::units::{Quantity, UnitError, UnitFault};
     pub use scenarios::{
         Bounds, ClusterCondition, CommandOutcome, CommandProblem, ContainerCount, DataCondition, Expectation,
-        ExpectationSubject, Location, NameKind, NoSuchTask, NodeCondition, Objective, Problem, Replica,
-        RequestCount, ScenarioError, ServiceCondition, TaskCondition, TaskName, TrafficCondition, When,
-        library,
+        ExpectationSubject, GroupCondition, GroupCount, Grouping, Location, NameKind, NoSuchTask,
+        NodeCondition, Objective, Problem, Replica, RequestCount, ScenarioError, ServiceCondition,
+        TaskCondition, TaskName, TrafficCondition, When, library,
     };
     /// The files and environment variables that `docker stack deploy` sees, for [`Scenario::parse_beside`](crate::Scenario::parse_beside).
     pub use stacks::Client;

@@ -1728,6 +1728,8 @@ fix-promote = { $count ->
     }
 fix-demote = demote { $nodes } while the swarm still has its quorum
 fix-wait = wait { $time } longer before each further step of this kind
+fix-pause = pause for { $time } after each host, the shortest pause that was safe with all { $seeds } seeds, so that the round takes { $takes }
+caveat-longer-round = the run, its requests and its expectations were lengthened with the round
 fix-activate = make { $node } active again
 fix-label-node = give { $node } the label { $label }
 fix-command = run `docker { $command }`
@@ -2936,6 +2938,14 @@ seen-other-count = { $count ->
     [0] expected { $expected }, saw none
    *[other] expected { $expected }, saw { $count }
   }
+seen-other-groups = expected { $expected }, saw { $counts }
+seen-in-group = { $count } in { $name }
+    .unavailable = { $count } in { $name } (down, drained or paused)
+seen-unfit-replicas = { $counts } (no placement can do that with replicas set to { $replicas })
+seen-more-groups = { $count } more groups
+seen-no-group = the constraints of { $service } allow no node
+    .label = no node that { $service } may use has the label { $label }
+expect-per = { $condition } per { $per }
 seen-none-of = no { $noun }
 seen-exactly = { $min } { $noun }
 seen-at-most = at most { $max } { $noun }
@@ -3210,6 +3220,19 @@ lasting-twice = a replica of { $name }, which has data, runs twice
 lasting-quorum = the managers have no quorum
 lasting-stuck = the update of { $name } is stuck
 lasting-requests = the last requests of { $name } have failed
+untested-fix-group = Check the name of the label, and the constraints of the service.
+untested-one-zone = all hosts are in one zone
+    .fix = Give them a `zone`, or a node label `zone`.
+untested-maintenance = the round of maintenance has not finished: it has rebooted { $done } of { $hosts } hosts, and since { $since } it waits { $waits }
+    .fix = `swarm-sim why` explains that host or service. If the round only needs more time, raise `until`.
+maintenance-waits =
+    .ready = for a leader that lists { $host } as ready
+    .drained = for the managers to drain { $host }
+    .empty = for the containers on { $host } to stop
+    .back = for { $host } to boot, and to be listed as ready again
+    .active = for the managers to activate { $host }
+    .paused = for the end of the pause after { $host }
+    .healed = for the replicas of { $services }, after { $host }
 untested-belief = it counts { $count ->
     [one] 1 task that the managers list as running, although its container is gone
    *[other] { $count } tasks that the managers list as running, although their containers are gone
@@ -5878,7 +5901,9 @@ exposure-placed = { $place ->
    *[other] { $replicas }, { $place }
   }
 exposure-fault = the fault took { $replicas }
+    .one = one fault took { $replicas }
 exposure-drain = the drain stopped { $replicas }
+    .one = one drain stopped { $replicas }
 exposure-update = the update had stopped { $replicas } before a new task served
 exposure-rollback = the rollback had stopped { $replicas } before a new task served
 exposure-node-loss = the managers gave up { $replicas }

@@ -66,6 +66,7 @@ pub use self::service::Service;
 pub use self::status::{NodeStatus, ServiceStatus, TaskStatus};
 use self::status_cache::StatusCache;
 use self::trigger::Triggers;
+pub use crate::placement::GroupTasks;
 use crate::specs::commands_of;
 
 /// A span of whole seconds.
@@ -403,7 +404,7 @@ impl Cluster {
     }
 
     /// Schedules a stimulus, or applies it now. Returns its index in the timeline.
-    fn schedule(&mut self, after: SimDuration, stimulus: Stimulus) -> usize {
+    pub(crate) fn schedule(&mut self, after: SimDuration, stimulus: Stimulus) -> usize {
         if after.is_zero() {
             return self.stimulate(stimulus);
         }

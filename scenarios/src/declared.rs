@@ -1,4 +1,6 @@
-//! The inputs that a scenario file declares, with their lines. After a run, `untested` lists those that had no effect.
+//! The inputs that a scenario file declares, with their lines in the [joined text](crate::extends).
+//!
+//! After a run, `untested` lists those that had no effect.
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -7,6 +9,7 @@ use reports::locale::Locale;
 use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::model::{Fault, HostId};
 
+use crate::bases::{BaseFile, Bases};
 use crate::source_file::SourceFile;
 use crate::words::Words;
 use crate::yaml::YamlPosition;
@@ -107,6 +110,16 @@ impl Reason {
 }
 
 impl Declared {
+    /// The files that the scenario extends, if it extends any.
+    pub(crate) fn bases(&self) -> Option<&Bases> {
+        self.source.as_ref()?.bases()
+    }
+
+    /// The base that has a line. None for a line of the scenario itself.
+    pub(crate) fn base_of(&self, line: usize) -> Option<&BaseFile> {
+        self.bases()?.file_of(line)
+    }
+
     /// The gaps in a language and in the order of their lines, each once.
     pub(crate) fn worded(&self, mut gaps: Vec<Gap>, locale: Locale) -> Vec<Untested> {
         gaps.sort_indirect_by_key(|gap| gap.line);
@@ -115,14 +128,13 @@ impl Declared {
         for Gap { kind, subject, line, reason } in gaps {
             let problem = reason.problem.say(locale);
             if said.insert((line, problem.clone())) {
-                entries.push(Untested::new(
-                    kind,
-                    subject,
-                    self.file.clone(),
-                    line,
-                    problem,
-                    reason.fix.say(locale),
-                ));
+                let mut entry =
+                    Untested::new(kind, subject, self.file.clone(), line, problem, reason.fix.say(locale));
+                if let Some(base) = self.base_of(line) {
+                    (entry.file, entry.line) = (base.name.clone(), line - base.lines_before);
+                    entry.is_inherited = true;
+                }
+                entries.push(entry);
             }
         }
         entries

@@ -162,11 +162,11 @@ pub fn ties_name(ties: Ties) -> &'static str {
     }
 }
 
-/// Sets how ties are broken. None if the text has no table `cluster`, or gives it in a form that cannot be edited.
+/// Sets how ties are broken. None if the text has neither a table `cluster` nor a base, or gives it in a form that cannot be edited.
 #[must_use]
 pub fn with_ties(text: &str, ties: Ties) -> Option<String> {
     let name = ties_name(ties);
-    value(text)?["cluster"].as_object()?;
+    value(text).filter(|file| file["cluster"].is_object() || file["extends"].is_string())?;
     let edit = |document: &Document<'_>| {
         set(document, &["cluster", "settings", "ties"], New::Value(name.to_owned()))
     };

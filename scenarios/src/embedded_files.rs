@@ -5,6 +5,7 @@ use stacks::Client;
 
 use crate::edit;
 use crate::file::ScenarioFile;
+use crate::yaml::{YamlNode, to_json};
 
 /// Texts by their paths, which are relative to the scenario.
 #[derive(Clone, Default)]
@@ -15,6 +16,12 @@ impl EmbeddedFiles {
         EmbeddedFiles(
             file.files.0.iter().map(|(path, text)| (path.value.clone(), text.value.clone())).collect(),
         )
+    }
+
+    /// Those of a file that has not been checked yet.
+    pub(crate) fn of_tree(root: &YamlNode) -> Self {
+        let files = root.get("files").and_then(|files| serde_json::from_value(to_json(files.clone())).ok());
+        EmbeddedFiles(files.unwrap_or_default())
     }
 
     /// Those of a text that has been read as a scenario.

@@ -1,12 +1,14 @@
 //! The entries of a timeline as its file has them, so that users can name those that a run leaves out.
 use std::ops::RangeInclusive;
 
+use reports::analysis::places::line_label;
 use serde_json::Value;
 use sim_core::kernel::{SimTime, SortIndirect, SortedSet};
 use sim_core::model::CommandId;
 use sim_core::model::setup::Stimulus;
 
 use crate::fault_plan::FaultPlan;
+use crate::yaml::{YamlValue, to_json};
 use crate::{Scenario, edit, units};
 
 /// Maximum length of [`WrittenEntry::text`], in characters.
@@ -32,6 +34,8 @@ pub struct WrittenEntry {
     pub index: usize,
     /// Its lines in the file, counted from 1.
     pub lines: RangeInclusive<usize>,
+    /// The file that has these lines, if it is a base of the scenario. Only the first line is given then.
+    pub base: Option<String>,
     /// Its time; the first one if it repeats.
     pub at: SimTime,
     /// Its beginning, on one line and without `at`: `fault: { crash: worker-2 }`.
@@ -46,7 +50,8 @@ impl WrittenEntry {
     /// The entries of the text from which a scenario was read, in the order of their times.
     #[must_use]
     pub fn all(text: &str, scenario: &Scenario) -> Vec<WrittenEntry> {
-        let mut file = edit::value(&edit::with_absolute_times(text)).unwrap_or_default();
+        let merged = scenario.declared.bases().map(|bases| to_json(bases.root.clone()));
+        let mut file = merged.or_else(|| edit::value(&edit::with_absolute_times(text))).unwrap_or_default();
         let written = file["timeline"].as_array().map_or(0, Vec::len);
         let duration = |value: &Value| {
             let mut text = value.as_str()?.to_owned();
@@ -55,16 +60,18 @@ impl WrittenEntry {
             }
             units::duration(&text).ok()
         };
-        let read = |(index, lines)| {
+        let read = |(index, (lines, base))| {
             let value = file.get_mut("timeline")?.get_mut(index)?;
             let at = SimTime::ZERO + duration(&value.as_object_mut()?.shift_remove("at")?)?;
+            value.as_object_mut()?.shift_remove("folder");
             let text = shortened(&masking::mask(&edit::yaml::inline(value)));
             let is_fault = !value["fault"].is_null();
             let kind = EntryKind::Timeline;
-            let entry = WrittenEntry { kind, index, lines, at, text, is_fault, commands: Vec::new() };
+            let entry = WrittenEntry { kind, index, lines, base, at, text, is_fault, commands: Vec::new() };
             Some((entry, !value["docker"].is_null(), duration(&value["every"])))
         };
-        let mut entries: Vec<_> = edit::entry_lines(text).into_iter().enumerate().filter_map(read).collect();
+        let mut entries: Vec<_> =
+            lines_of_timeline(text, scenario).into_iter().enumerate().filter_map(read).collect();
         // The next time of each entry with commands. Commands are numbered in this order, and those of scripts after them.
         let with_commands = entries.iter().enumerate().filter(|(_, (_, has_docker, _))| *has_docker);
         let mut due: SortedSet<_> = with_commands.map(|(place, (entry, ..))| (entry.at, place)).collect();
@@ -80,6 +87,32 @@ impl WrittenEntry {
         entries.sort_indirect_by_key(|entry| entry.at);
         entries
     }
+
+    /// Its first line as it follows the word "line".
+    #[must_use]
+    pub fn line_label(&self) -> String {
+        line_label(*self.lines.start(), self.base.as_deref())
+    }
+}
+
+/// The lines of each entry of the timeline, and their file if it is a base.
+fn lines_of_timeline(text: &str, scenario: &Scenario) -> Vec<(RangeInclusive<usize>, Option<String>)> {
+    let mut own = edit::entry_lines(text).into_iter().map(|lines| (lines, None));
+    let merged = scenario.declared.bases().and_then(|bases| bases.root.get("timeline"));
+    let Some(YamlValue::List(merged)) = merged.map(|timeline| &timeline.value) else { return own.collect() };
+
+    let mut all = Vec::new();
+    for entry in merged {
+        let (line, base) = in_own_file(entry.at.line, scenario);
+        all.extend(if base.is_some() { Some((line..=line, base)) } else { own.next() });
+    }
+    all
+}
+
+/// A line of the joined text as one of its own file, and that file if it is a base.
+fn in_own_file(line: usize, scenario: &Scenario) -> (usize, Option<String>) {
+    let base = scenario.declared.base_of(line);
+    base.map_or((line, None), |base| (line - base.lines_before, Some(base.name.clone())))
 }
 
 /// The commands of each entry that has some, in the order of their numbers.
@@ -100,10 +133,12 @@ fn of_processes(scenario: &Scenario, first_index: usize) -> Vec<WrittenEntry> {
     let mut entries = Vec::new();
     let mut add = |kind, line, at, text: String| {
         let (index, text) = (first_index + entries.len(), shortened(&text));
+        let (line, base) = in_own_file(line, scenario);
         entries.push(WrittenEntry {
             kind,
             index,
             lines: line..=line,
+            base,
             at,
             text,
             is_fault: true,

@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 pub use docker_commands::CommandProblem;
 use masking::{HIDDEN, HIDDEN_LINE, SecretLine, SecretLines};
+use reports::analysis::places::line_label;
 use reports::{Text, Tone};
 use sim_core::kernel::SortIndirect;
 
@@ -58,6 +59,31 @@ pub struct Location {
     pub(crate) bytes: (usize, usize),
     /// The text of the file, by which an error decides whether it may show the line.
     pub(crate) source: FileText,
+    /// In a base of the scenario: the number of lines that come before its file in the joined text.
+    pub(crate) lines_before: usize,
+}
+
+impl Location {
+    /// Its line in the joined text of a scenario and its bases. Unlike [`Location::line`], it tells their lines apart.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn joined_line(&self) -> usize {
+        self.lines_before + self.line
+    }
+
+    /// Its line as it follows the word "line": `7`, or `7 (base.yaml)` in a base of the scenario.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn line_label(&self) -> String {
+        line_label(self.line, self.base())
+    }
+
+    /// Its file, if that is a base of the scenario.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn base(&self) -> Option<&str> {
+        (self.lines_before > 0).then_some(&self.file)
+    }
 }
 
 /// A text that all locations in it share. It takes no part in comparisons, and is never printed.
@@ -197,7 +223,7 @@ impl ScenarioErrors {
     #[doc(hidden)]
     pub fn new(mut errors: Vec<ScenarioError>) -> Self {
         assert!(!errors.is_empty(), "there is at least one error");
-        errors.sort_indirect_by_key(|error| (error.at.line, error.at.column));
+        errors.sort_indirect_by_key(|error| (error.at.joined_line(), error.at.column));
         errors.iter_mut().for_each(ScenarioError::hint_at_lookalikes);
         for of_one_file in errors.chunk_by_mut(|first, second| first.at.file == second.at.file) {
             let text = of_one_file.iter().find_map(|error| error.at.source.0.clone()).unwrap_or_default();

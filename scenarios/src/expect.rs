@@ -15,6 +15,7 @@ use sim_core::model::{
 
 pub use self::expectation::{Expectation, Judgement, Verdict};
 pub use self::objective::Objective;
+use crate::placement::{GroupTasks, Grouping};
 
 /// How many standalone containers with a label must run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,6 +27,45 @@ pub struct ContainerCount {
     pub hosts: Vec<HostId>,
     /// Their number.
     pub alive: Bounds,
+}
+
+/// How many tasks of a service each group of nodes must have.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct GroupCondition {
+    /// What divides the nodes.
+    pub per: Grouping,
+    /// What is counted.
+    pub count: GroupCount,
+    /// Its number in each group.
+    pub bounds: Bounds,
+}
+
+/// What is counted in each group of nodes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum GroupCount {
+    /// Tasks that are RUNNING and should be.
+    Running,
+    /// The containers whose processes really run.
+    Alive,
+}
+
+impl GroupCount {
+    pub(crate) fn of(self, tasks: &GroupTasks) -> u64 {
+        match self {
+            GroupCount::Running => tasks.running,
+            GroupCount::Alive => tasks.alive,
+        }
+    }
+}
+
+/// The first group of nodes for which a condition has failed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct UnmetGroup {
+    /// Empty if no placement of the replicas could have met the condition.
+    pub(crate) hosts: Vec<HostId>,
+    /// False if it lacks a task.
+    pub(crate) has_too_many: bool,
 }
 
 /// What has become of the data of a service so far. Of several replicas, the one that is worst off counts.
@@ -160,6 +200,8 @@ pub enum ServiceCondition {
     Data(Vec<DataCondition>),
     /// A service level objective.
     Objective(Objective),
+    /// A count in each group of nodes.
+    PerGroup(GroupCondition),
 }
 
 impl ServiceCondition {
@@ -167,13 +209,15 @@ impl ServiceCondition {
     #[must_use]
     pub fn key(&self) -> &'static str {
         match self {
-            ServiceCondition::Running(_) => "running",
+            ServiceCondition::Running(_)
+            | ServiceCondition::PerGroup(GroupCondition { count: GroupCount::Running, .. }) => "running",
             ServiceCondition::Completed(_) => "completed",
             ServiceCondition::Replicas { .. } => "replicas",
             ServiceCondition::Pending(_) => "pending",
             ServiceCondition::Tasks(_) => "tasks",
             ServiceCondition::Update(_) => "update",
-            ServiceCondition::Alive(_) => "alive",
+            ServiceCondition::Alive(_)
+            | ServiceCondition::PerGroup(GroupCondition { count: GroupCount::Alive, .. }) => "alive",
             ServiceCondition::Data(_) => "data",
             ServiceCondition::Objective(objective) => objective.key(),
         }

@@ -10,10 +10,11 @@ pub use sim_core::model::setup::fault_plan::{Distribution, FailureProcess, Fault
 
 use self::distribution::{draw, draw_first};
 
-/// False for a set-up with `failures`, faults of the `leader` or fast-forward. Its run is not known while a script is played.
+/// False for a set-up with `failures`, `maintain` or fast-forward. Its run is not known while a script is played.
 #[must_use]
 pub fn takes_scripts(setup: &Setup) -> bool {
-    FaultPlan::of(setup).is_none_or(|plan| plan.processes.is_empty()) && setup.fast_forward.is_none()
+    FaultPlan::of(setup).is_none_or(|plan| plan.processes.is_empty() && plan.rounds.is_empty())
+        && setup.fast_forward.is_none()
 }
 
 /// True if no entry of a timeline is worked out before the run.

@@ -59,7 +59,9 @@ pub(crate) type LogsFile = ListOrTable<YamlText, RepeatedLineFile>;
 tables! {
     /// A scenario of swarm-sim: a cluster, what happens to it, and what is expected.
     struct ScenarioFile {
-        /// The name of the scenario.
+        /// Another scenario, relative to this file. Mappings merge, timelines interleave by time, and expectations add up.
+        extends: Option<YamlText>,
+        /// The name of the scenario. With `extends`, the default is the name of the file. A base needs none.
         name: YamlText,
         /// One sentence, printed above the story.
         about: Option<YamlText>,

@@ -1,15 +1,16 @@
-//! The entries of a timeline that depend on the seed: those of failure processes, and faults of the leader.
+//! The entries of a timeline that depend on the seed: those of failure processes, faults of the leader, and the steps of maintenance.
 //!
 //! A set-up keeps the plan from which they were made, so that a run with another seed can replace them.
 use std::sync::Arc;
 
 use sim_core::kernel::{SimDuration, SimTime, SortIndirect, SortedMap, SortedSet};
 use sim_core::model::setup::{Stimulus, TimelineEntry};
-use sim_core::model::{Fault, HostId, Setup};
+use sim_core::model::{CommandId, Fault, HostId, Setup};
 use sim_core::{Keep, Simulation};
 
 use crate::Cluster;
 use crate::fault_plan::{FaultPlan, Generated, Outage, leader};
+use crate::maintenance::{Action, MaintenanceRound, Operator, PlayedRound};
 use crate::resolve::selected;
 
 /// What stands in the timeline instead of a fault of the leader, if there is none.
@@ -38,6 +39,22 @@ pub fn take_faults_of_leader(setup: &mut Setup, seed: u64) -> Vec<Outage> {
     of_leader
 }
 
+/// Takes the rounds of maintenance out of a timeline, for a swarm in which their steps take other times.
+pub fn take_rounds(setup: &mut Setup) -> Vec<MaintenanceRound> {
+    let Some(mut plan) = FaultPlan::of(setup).cloned() else { return Vec::new() };
+    let rounds = std::mem::take(&mut plan.rounds);
+    replace_plan(setup, plan);
+    rounds
+}
+
+/// Removes the entries that were made from the plan of a set-up, and gives it another plan.
+pub(crate) fn replace_plan(setup: &mut Setup, plan: FaultPlan) {
+    if let Some(generated) = setup.generated.clone() {
+        remove(setup, &generated.entries);
+    }
+    plan.store_in(setup);
+}
+
 /// Like [`generate`], with these outages instead of those that the plan has for the seed.
 pub(crate) fn generate_from(setup: &mut Setup, seed: u64, outages: &[Outage]) {
     let stored = setup.generated.clone();
@@ -46,18 +63,21 @@ pub(crate) fn generate_from(setup: &mut Setup, seed: u64, outages: &[Outage]) {
     let (mut of_leader, others): (Vec<_>, Vec<_>) =
         outages.iter().cloned().partition(|outage| leader::is_target(&outage.faults));
     let mut entries = SortedMap::new();
-    add(setup, &others, &mut entries);
-    if !of_leader.is_empty() {
+    add(setup, &others, Vec::new(), &mut entries);
+    let mut rounds = Vec::new();
+    if !of_leader.is_empty() || !plan.rounds.is_empty() {
         let mut probe = setup.clone();
         if let Some(stops) = &mut probe.fast_forward {
             stops.extend(of_leader.iter().map(|outage| outage.at));
             stops.sort_indirect();
         }
         of_leader.retain(|outage| outage.at <= setup.until);
-        aim_at_leaders(&mut of_leader, &probe, seed);
-        add(setup, &of_leader, &mut entries);
+        let steps = follow_run(&mut of_leader, &plan.rounds, &probe, seed);
+        rounds = steps.rounds;
+        add(setup, &of_leader, Vec::new(), &mut entries);
+        add(setup, &steps.reboots, steps.entries, &mut entries);
     }
-    let generated = Generated { plan: Arc::clone(plan), seed: Some(seed), entries };
+    let generated = Generated { plan: Arc::clone(plan), seed: Some(seed), entries, rounds };
     setup.generated = Some(Arc::new(generated));
 }
 
@@ -75,7 +95,7 @@ pub(crate) fn with_scripts<T>(
     let aimed_in = |setup: &Setup| {
         let (mut probe, mut outages) = (setup.clone(), plan.of_leader.clone());
         generate_from(&mut probe, seed, &[]);
-        aim_at_leaders(&mut outages, &probe, seed);
+        follow_run(&mut outages, &[], &probe, seed);
         outages
     };
 
@@ -93,21 +113,77 @@ pub(crate) fn with_scripts<T>(
     }
 }
 
-/// Runs a set-up, and aims each of the outages at the leader of its time. They must be in order of time. One that finds no
-/// leader has no faults afterwards.
-fn aim_at_leaders(outages: &mut [Outage], setup: &Setup, seed: u64) {
+/// What the rounds of maintenance have done in a run.
+#[derive(Default)]
+struct MaintenanceSteps {
+    /// Their commands and notes.
+    entries: Vec<TimelineEntry>,
+    reboots: Vec<Outage>,
+    rounds: Vec<PlayedRound>,
+}
+
+/// Runs a set-up, plays rounds of maintenance in it, and aims each of the outages at the leader of its time. They must be in order of
+/// time. One that finds no leader has no faults afterwards.
+fn follow_run(
+    outages: &mut [Outage],
+    rounds: &[MaintenanceRound],
+    setup: &Setup,
+    seed: u64,
+) -> MaintenanceSteps {
     const INSTANT: SimDuration = SimDuration::from_nanos(1);
     let mut cluster = Cluster::around(Simulation::new(Arc::new(setup.clone()), seed), Keep::Nothing);
     cluster.allow_fast_forward();
-    for outage in outages {
-        let just_before = SimTime::ZERO + outage.at.since(SimTime::ZERO).saturating_sub(INSTANT);
+
+    let mut outages = outages.iter_mut().peekable();
+    let mut operators: Vec<Operator<'_>> = rounds.iter().map(Operator::new).collect();
+    let mut next_command = first_free_command(setup);
+    let mut steps = MaintenanceSteps::default();
+    loop {
+        let polls = operators.iter().filter_map(|operator| operator.due).filter(|due| *due <= setup.until);
+        let Some(now) = polls.chain(outages.peek().map(|outage| outage.at)).min() else { break };
+        let just_before = SimTime::ZERO + now.since(SimTime::ZERO).saturating_sub(INSTANT);
         if just_before > cluster.now() {
             cluster.run_for(just_before.since(cluster.now()));
         }
-        let host = leader::host_in(cluster.simulation(), outage.task.as_deref());
-        outage.faults = host.map(|host| leader::aimed_at(&outage.faults, host)).unwrap_or_default().into();
-        cluster.schedule_faults(outage.at.since(cluster.now()), outage.faults.to_vec(), outage.lasts);
+        let delay = now.since(cluster.now());
+
+        while let Some(outage) = outages.next_if(|outage| outage.at == now) {
+            let host = leader::host_in(cluster.simulation(), outage.task.as_deref());
+            outage.faults =
+                host.map(|host| leader::aimed_at(&outage.faults, host)).unwrap_or_default().into();
+            cluster.schedule_faults(delay, outage.faults.to_vec(), outage.lasts);
+        }
+        for index in 0..operators.len() {
+            if operators[index].due != Some(now) {
+                continue;
+            }
+            let busy: Vec<HostId> = operators.iter().filter_map(Operator::busy_host).collect();
+            match operators[index].act(&cluster, now, next_command, &busy) {
+                Some(Action::Entry(entry)) => {
+                    next_command.0 += u32::from(matches!(entry.stimulus, Stimulus::Commands { .. }));
+                    cluster.schedule(delay, entry.stimulus.clone());
+                    steps.entries.push(entry);
+                }
+                Some(Action::Reboot(reboot)) => {
+                    cluster.schedule_faults(delay, reboot.faults.to_vec(), reboot.lasts);
+                    steps.reboots.push(reboot);
+                }
+                None => {}
+            }
+        }
     }
+    steps.rounds = operators.into_iter().map(|operator| operator.finish(&cluster)).collect();
+    steps
+}
+
+fn first_free_command(setup: &Setup) -> CommandId {
+    let mut free = 0;
+    for entry in &setup.timeline {
+        if let Stimulus::Commands { commands, .. } = &entry.stimulus {
+            free = commands.iter().map(|command| command.id.0 + 1).fold(free, Ord::max);
+        }
+    }
+    CommandId(free)
 }
 
 /// Removes these entries from the timeline, wherever they are by now.
@@ -117,17 +193,25 @@ fn remove(setup: &mut Setup, entries: &SortedMap<SimTime, Vec<Stimulus>>) {
     };
     let is_kept = |index: &usize| match &setup.timeline[*index].stimulus {
         Stimulus::Healing { of, .. } => !is_listed(&setup.timeline[*of]),
-        Stimulus::Commands { .. } | Stimulus::Traffic(_) => true,
-        Stimulus::Fault(_) | Stimulus::Note(_) => !is_listed(&setup.timeline[*index]),
+        Stimulus::Traffic(_) => true,
+        Stimulus::Commands { .. } | Stimulus::Fault(_) | Stimulus::Note(_) => {
+            !is_listed(&setup.timeline[*index])
+        }
     };
     let kept: Vec<usize> = (0..setup.timeline.len()).filter(is_kept).collect();
     setup.timeline = selected(&setup.timeline, &kept);
 }
 
-/// Adds the faults and repairs of outages to the timeline, and lists them in `entries`.
-fn add(setup: &mut Setup, outages: &[Outage], entries: &mut SortedMap<SimTime, Vec<Stimulus>>) {
+/// Adds the faults and repairs of outages to the timeline, and `others` as they are. Lists all of them in `entries`.
+fn add(
+    setup: &mut Setup,
+    outages: &[Outage],
+    others: Vec<TimelineEntry>,
+    entries: &mut SortedMap<SimTime, Vec<Stimulus>>,
+) {
     let mut timeline = std::mem::take(&mut setup.timeline);
     let written = timeline.len();
+    timeline.extend(others);
     let downtimes = Downtimes::of(outages);
     let mut repairs = SortedSet::new();
     for outage in outages {

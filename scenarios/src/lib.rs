@@ -7,6 +7,7 @@
 //! | play | `load`, with `lab` | the same, with all that its scripts did as ordinary entries of the timeline |
 //! | run | `runner`, with `cluster` | a recording, and a verdict for each expectation |
 
+mod bases;
 pub mod budget;
 pub mod calls;
 pub mod cluster;
@@ -18,6 +19,7 @@ pub mod entries;
 mod error;
 pub mod expect;
 mod explain;
+pub mod extends;
 pub mod fault_plan;
 pub mod file;
 pub mod generated;
@@ -28,8 +30,11 @@ pub mod lab;
 pub mod lessons;
 pub mod library;
 pub mod load;
+pub mod longer_pause;
+pub mod maintenance;
 pub mod parse;
 mod periods;
+mod placement;
 pub mod profile;
 mod prompt;
 pub mod rare_failures;
@@ -58,12 +63,13 @@ pub use docker_commands::{api, deploy_of_objects, shell, stack_deploy, suggest, 
 pub use error::{CommandProblem, Location, NameKind, Problem, ScenarioError, ScenarioErrors};
 pub use expect::{
     Bounds, ClusterCondition, CommandOutcome, ContainerCount, DataCondition, Expectation, ExpectationSubject,
-    ManagerCondition, NodeCondition, Objective, Replica, RequestCount, ServiceCondition, TaskCondition,
-    TaskName, TrafficCondition, When,
+    GroupCondition, GroupCount, ManagerCondition, NodeCondition, Objective, Replica, RequestCount,
+    ServiceCondition, TaskCondition, TaskName, TrafficCondition, When,
 };
 pub use explain::NoSuchTask;
 pub use parse::{BYTES_MAX, is_stack_file, keys, text_of};
 pub use periods::Periods;
+pub use placement::Grouping;
 pub use resolve::selected;
 pub use saving::NotSaved;
 pub use scenario::{Scenario, ScenarioOptions, mark_generated};

@@ -19,7 +19,8 @@ use crate::known_images::{self, ImagesFile};
 use crate::lab::Lab;
 use crate::source::SourceText;
 use crate::{
-    Cluster, NameKind, Problem, Scenario, ScenarioError, ScenarioErrors, ScenarioOptions, edit, parse,
+    Cluster, NameKind, Problem, Scenario, ScenarioError, ScenarioErrors, ScenarioOptions, edit, extends,
+    parse,
 };
 
 impl Scenario {
@@ -85,7 +86,11 @@ pub fn parse_without(
     omitted: &[usize],
 ) -> Result<Scenario, ScenarioErrors> {
     let text = parse::with_line_feeds(text.strip_prefix('\u{feff}').unwrap_or(text));
-    let source = SourceText::new(file_name, &text);
+    let joined = extends::join(&text, file_name, client)?;
+    let source = match &joined {
+        Some(joined) => SourceText::joined(file_name, joined),
+        None => SourceText::new(file_name, &text),
+    };
     let read = |services: &[ServiceSpec]| {
         let mut file = parse::parse(&text, &source, |root| {
             known_images::expand(root, &source, &options.sets, services)

@@ -81,6 +81,20 @@ pub(crate) fn parse(
     source: &SourceText<'_>,
     complete: impl FnOnce(&mut YamlNode) -> Vec<ScenarioError>,
 ) -> Result<ScenarioFile, ScenarioErrors> {
+    let mut root = match source.bases() {
+        Some(bases) => bases.root.clone(),
+        None => document(text, source)?,
+    };
+    let mut mistakes = Mistakes::new(source);
+    mistakes.errors = complete(&mut root);
+    let file = ScenarioFile::read(root, &mut mistakes);
+    let mut file = mistakes.finish(file)?;
+    file.cluster.value.name_platforms();
+    Ok(file)
+}
+
+/// The tree of one file, which is neither empty nor a stack file.
+pub(crate) fn document(text: &str, source: &SourceText<'_>) -> Result<YamlNode, ScenarioErrors> {
     let whole = |problem, help: &str| {
         let at = source.whole();
         Err(ScenarioErrors::from(ScenarioError::new(at, problem, help.to_owned())))
@@ -95,14 +109,9 @@ pub(crate) fn parse(
     if text.lines().all(is_blank) {
         return whole(Problem::Empty, "a scenario needs at least a name and a cluster");
     }
-    let mut mistakes = Mistakes::new(source);
-    let mut root = tree(text, source)?;
+    let root = tree(text, source)?;
     check_compose(&root, source)?;
-    mistakes.errors = complete(&mut root);
-    let file = ScenarioFile::read(root, &mut mistakes);
-    let mut file = mistakes.finish(file)?;
-    file.cluster.value.name_platforms();
-    Ok(file)
+    Ok(root)
 }
 
 /// The unknown keys and the values of the wrong type in the tree of a scenario file.
@@ -131,14 +140,14 @@ pub fn keys(bytes: &[u8]) -> Option<Vec<String>> {
     Some(entries.into_iter().map(|(key, _)| key.value).collect())
 }
 
-/// True for a stack file, also called a Compose file: it has `services` at its top level, and no `cluster`, `timeline`
-/// or `expect`. False if it is not YAML.
+/// True for a stack file, also called a Compose file: it has `services` at its top level, and no `cluster`, `timeline`,
+/// `expect` or `extends`. False if it is not YAML.
 #[must_use]
 pub fn is_stack_file(bytes: &[u8]) -> bool {
     root_of(bytes).is_some_and(|root| services_of_stack(&root).is_some())
 }
 
-fn root_of(bytes: &[u8]) -> Option<YamlNode> {
+pub(crate) fn root_of(bytes: &[u8]) -> Option<YamlNode> {
     yaml::load(&text_of(bytes, "").ok()?).ok()
 }
 
@@ -146,7 +155,8 @@ fn root_of(bytes: &[u8]) -> Option<YamlNode> {
 fn services_of_stack(root: &YamlNode) -> Option<YamlPosition> {
     let YamlValue::Table(entries) = &root.value else { return None };
     let key = |name: &str| entries.iter().map(|(key, _)| key).find(|key| key.value == name);
-    let is_scenario = ["cluster", "timeline", "expect"].into_iter().any(|name| key(name).is_some());
+    let is_scenario =
+        ["cluster", "timeline", "expect", "extends"].into_iter().any(|name| key(name).is_some());
     key("services").filter(|_| !is_scenario).map(|services| services.at)
 }
 

@@ -66,15 +66,19 @@ pub fn answer_input(scenario: &Scenario, outcome: &RunOutcome) -> AnswerInput {
             if let Some(site) = sites.find(|site| Some(site.name.as_str()) == expectation.site.as_deref()) {
                 claim.subject = ClaimSubject::Site(site.clone());
             }
+            if let (ClaimSubject::Service(name), Some(group)) = (&claim.subject, &judgement.unmet_group) {
+                let (service, hosts) = (name.clone(), group.hosts.clone());
+                claim.subject = ClaimSubject::Group { service, hosts, has_too_many: group.has_too_many };
+            }
             // A placement is explained as it was when the expectation failed.
-            if let (ClaimSubject::Placement { .. }, Some(time)) = (&claim.subject, judgement.failed_at) {
+            if let Some(time) = judgement.failed_at.filter(|_| claim.is_about_placement()) {
                 claim.period = time..=time;
             }
             input.failed_claims.push(claim);
         }
     }
 
-    if input.failed_claims.iter().any(|claim| matches!(claim.subject, ClaimSubject::Placement { .. })) {
+    if input.failed_claims.iter().any(Claim::is_about_placement) {
         input.decisions = decisions(scenario, outcome);
     }
     input
@@ -153,7 +157,7 @@ fn claim(expectation: &Expectation, setup: &Setup, ended: SimTime) -> Claim {
     };
     let counts_stopped_tasks = matches!(&expectation.subject, ExpectationSubject::Service { conditions, .. }
         if conditions.iter().any(|condition| matches!(condition, ServiceCondition::Replicas { .. })));
-    Claim { subject, period, line: expectation.at.line, counts_stopped_tasks }
+    Claim { subject, period, line: expectation.at.joined_line(), counts_stopped_tasks }
 }
 
 /// `web.2`, or `agent.worker-1` for a global service.

@@ -11,6 +11,7 @@ mod containers;
 mod coverage;
 mod data;
 pub mod further;
+mod groups;
 mod judge;
 pub mod live;
 mod observation;

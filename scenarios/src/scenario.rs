@@ -12,6 +12,7 @@ use stacks::StackFile;
 use crate::cluster::processes::seam::SharedProgram;
 use crate::controllers::DeclaredController;
 use crate::declared::Declared;
+use crate::edit;
 use crate::expect::Expectation;
 use crate::source_file::{SourceFile, TextPosition};
 
@@ -100,6 +101,13 @@ fn displayed_parameters(scenario: &Scenario) -> Vec<(String, String)> {
 }
 
 impl Scenario {
+    /// One text for the scenario and its bases, without their comments. None if it has no base.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn flat_text(&self) -> Option<String> {
+        Some(edit::yaml::of_tree(&self.declared.bases()?.root))
+    }
+
     /// Its docker commands and scripts with the values of its parameters, and with their secrets.
     #[doc(hidden)]
     #[must_use]

@@ -23,6 +23,10 @@ pub fn json_schema() -> Value {
     for (keyword, value) in definitions.table(root()) {
         schema[keyword] = value;
     }
+    // A file can take its cluster from a base, and neither of the two needs a name.
+    schema["required"] = json!([]);
+    schema["if"] = json!({ "required": ["extends"] });
+    schema["else"] = json!({ "required": ["cluster"] });
     schema["definitions"] = definitions.0.into_iter().collect();
     schema
 }

@@ -2,6 +2,9 @@
 //!
 //! Every value gets a place while the file is read. So creating a place only costs as much as the shown part of a line:
 //! a file with one long line is read as fast as any other.
+use std::sync::Arc;
+
+use crate::bases::{BaseFile, Bases, Joined};
 use crate::error::{FileText, Location};
 use crate::source_file::{SourceFile, TextPosition};
 use crate::yaml::YamlPosition;
@@ -17,17 +20,28 @@ pub struct SourceText<'a> {
     name: &'a str,
     text: &'a str,
     shared: FileText,
+    /// If it is a scenario with bases, their texts follow its own.
+    bases: Option<Arc<Bases>>,
 }
 
 impl<'a> SourceText<'a> {
     /// The text of a file, with the name by which errors call it.
     pub fn new(name: &'a str, text: &'a str) -> Self {
-        SourceText { name, text, shared: FileText(Some(text.into())) }
+        SourceText { name, text, shared: FileText(Some(text.into())), bases: None }
+    }
+
+    /// A scenario with its bases.
+    pub(crate) fn joined(name: &'a str, joined: &'a Joined) -> Self {
+        SourceText { bases: Some(Arc::clone(&joined.bases)), ..SourceText::new(name, &joined.text) }
+    }
+
+    pub(crate) fn bases(&self) -> Option<&Bases> {
+        self.bases.as_deref()
     }
 
     /// A value that was typed as the argument of a flag or a command. Nothing in it can have come from another kind of file.
     pub(crate) fn typed(name: &'a str, text: &'a str) -> Self {
-        SourceText { name, text, shared: FileText(None) }
+        SourceText { name, text, shared: FileText(None), bases: None }
     }
 
     /// The file as a whole.
@@ -37,7 +51,7 @@ impl<'a> SourceText<'a> {
 
     /// A copy to keep.
     pub(crate) fn to_file(&self) -> SourceFile {
-        SourceFile::new(self.name.to_owned(), self.text, TextPosition::Whole)
+        SourceFile::new(self.name.to_owned(), self.text, TextPosition::Whole).with_bases(self.bases.clone())
     }
 
     /// A line by its number; empty if there is none.
@@ -67,7 +81,7 @@ impl<'a> SourceText<'a> {
         let mut lines = self.text.split_inclusive('\n');
         let line_start: usize = lines.by_ref().take(line.saturating_sub(1)).map(str::len).sum();
         let Some(text) = lines.next().filter(|_| line > 0) else {
-            return Location { line, column, pointer: pointer.to_owned(), ..self.whole() };
+            return self.in_own_file(Location { line, column, pointer: pointer.to_owned(), ..self.whole() });
         };
         let before: usize = text.chars().take(column.saturating_sub(1)).map(char::len_utf8).sum();
         self.mark(line, column, line_start + before, line_start + before, pointer)
@@ -79,12 +93,15 @@ impl<'a> SourceText<'a> {
         let inside = &self.text[start..end];
         let Some(offset) = inside.find(part).filter(|_| !part.is_empty()) else { return location.clone() };
         let before = &inside[..offset];
-        let line = location.line + before.matches('\n').count();
+        let line = location.joined_line() + before.matches('\n').count();
         let column = match before.rsplit_once('\n') {
             Some((_, last_line)) => last_line.chars().count() + 1,
             None => location.column + before.chars().count(),
         };
-        self.mark(line, column, start + offset, start + offset + part.len(), &location.pointer)
+        Location {
+            pointer: location.pointer.clone(),
+            ..self.mark(line, column, start + offset, start + offset + part.len(), "")
+        }
     }
 
     /// One line of a `|` block, counted from 0 without blank lines at the beginning, and all lines after it. An alias of
@@ -100,13 +117,14 @@ impl<'a> SourceText<'a> {
         let before: usize = inside.split_inclusive('\n').take(skipped).map(str::len).sum();
         let indentation = inside[before..].chars().take_while(|c| matches!(c, ' ' | '\t')).count();
         let column = if skipped == 0 { block.column } else { 1 };
-        self.mark(
-            block.line + skipped,
+        let row = self.mark(
+            block.joined_line() + skipped,
             column + indentation,
             start + before + indentation,
             end,
-            &block.pointer,
-        )
+            "",
+        );
+        Location { pointer: block.pointer.clone(), ..row }
     }
 
     /// The place of some bytes whose line and column are known.
@@ -133,7 +151,7 @@ impl<'a> SourceText<'a> {
         if !excerpt.bytes().all(|byte| matches!(byte, b' '..=b'~')) {
             excerpt = excerpt.replace(char::is_control, " ");
         }
-        Location {
+        self.in_own_file(Location {
             file: self.name.to_owned(),
             line,
             column,
@@ -143,7 +161,21 @@ impl<'a> SourceText<'a> {
             width: width.max(1),
             bytes: (start, end),
             source: self.shared.clone(),
+            lines_before: 0,
+        })
+    }
+
+    /// Turns a place in the joined text into one in the file that has it.
+    fn in_own_file(&self, mut location: Location) -> Location {
+        let Some(bases) = self.bases() else { return location };
+        if let Some(pointer) = bases.written_pointer(&location.pointer) {
+            location.pointer = pointer;
         }
+        let Some(BaseFile { name, lines_before, text }) = bases.file_of(location.line) else {
+            return location;
+        };
+        let line = location.line - lines_before;
+        Location { file: name.clone(), line, lines_before: *lines_before, source: text.clone(), ..location }
     }
 }
 

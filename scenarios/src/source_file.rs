@@ -1,8 +1,9 @@
 //! The text of a scenario or a stack file, kept so that the lines of its keys can be looked up after a run.
-use std::sync::OnceLock;
+use std::sync::{Arc, OnceLock};
 
 use reports::analysis::places::Place;
 
+use crate::bases::Bases;
 use crate::yaml::{self, YamlNode, YamlPosition, YamlValue};
 
 /// A YAML text in one of the user's files.
@@ -14,6 +15,8 @@ pub(crate) struct SourceFile {
     position: TextPosition,
     /// Few runs ask for a key, so the text is only parsed then. It is empty if that fails.
     root: OnceLock<YamlNode>,
+    /// If it is a scenario with bases, their texts follow its own.
+    bases: Option<Arc<Bases>>,
 }
 
 /// Where a text is in its file.
@@ -41,7 +44,15 @@ pub struct SourceValue<'a> {
 impl SourceFile {
     pub(crate) fn new(name: String, text: &str, position: TextPosition) -> Self {
         let text = text.strip_prefix('\u{feff}').unwrap_or(text).to_owned();
-        SourceFile { name, text, position, root: OnceLock::new() }
+        SourceFile { name, text, position, root: OnceLock::new(), bases: None }
+    }
+
+    pub(crate) fn with_bases(self, bases: Option<Arc<Bases>>) -> Self {
+        SourceFile { bases, ..self }
+    }
+
+    pub(crate) fn bases(&self) -> Option<&Bases> {
+        self.bases.as_deref()
     }
 
     pub(crate) fn text(&self) -> &str {
@@ -50,7 +61,10 @@ impl SourceFile {
 
     /// The top of the text.
     pub(crate) fn root(&self) -> SourceValue<'_> {
-        let node = self.root.get_or_init(|| yaml::load(&self.text).unwrap_or_default());
+        let node = match self.bases() {
+            Some(bases) => &bases.root,
+            None => self.root.get_or_init(|| yaml::load(&self.text).unwrap_or_default()),
+        };
         SourceValue { file: self, head: node.at, node }
     }
 
@@ -64,7 +78,9 @@ impl SourceFile {
             }
             TextPosition::String(line) => line,
         };
-        Place { file: self.name.clone(), line: u32::try_from(line).unwrap_or(u32::MAX) }
+        let base = self.bases().and_then(|bases| bases.file_of(line));
+        let (file, line) = base.map_or((&self.name, line), |base| (&base.name, line - base.lines_before));
+        Place { file: file.clone(), line: u32::try_from(line).unwrap_or(u32::MAX) }
     }
 }
 
@@ -105,6 +121,12 @@ impl<'a> SourceValue<'a> {
     #[must_use]
     pub fn text(&self) -> &'a str {
         self.node.value.text()
+    }
+
+    /// A scalar as its file has it.
+    pub(crate) fn as_written(&self) -> &'a str {
+        let (start, end) = self.node.at.bytes;
+        self.file.text.get(start..end).unwrap_or_default()
     }
 
     /// True if it has keys.

@@ -11,11 +11,11 @@ use sim_core::model::setup::by_image::find_by_image;
 use sim_core::model::setup::{Origin, Stimulus, TimelineEntry, Traffic};
 use sim_core::model::{CommandId, DockerCommand, Fact, Fault, HostId, ObjectId, Setup, TrafficId};
 
-use crate::Scenario;
 use crate::declared::Declared;
 use crate::fault_plan::{FaultPlan, leader};
 use crate::runner::RunOutcome;
 use crate::source_file::SourceValue;
+use crate::{Scenario, maintenance};
 
 /// The files of a scenario.
 #[derive(Clone, Copy)]
@@ -41,6 +41,13 @@ impl<'a> SourceMap<'a> {
     #[must_use]
     pub fn command(&self, command: CommandId) -> Option<Place> {
         self.line(self.declared.commands.get(&command.0)?.line)
+    }
+
+    /// The table of the round of maintenance with this index.
+    #[must_use]
+    pub fn round(&self, index: usize) -> Option<SourceValue<'a>> {
+        let line = FaultPlan::of(self.setup)?.rounds.get(index)?.line;
+        self.timeline_values("maintain").find(|table| table.node.at.line == line)
     }
 
     /// The tops of the files that a `stack deploy` has read. Those of later files take precedence, and come first.
@@ -94,16 +101,17 @@ impl<'a> SourceMap<'a> {
     #[must_use]
     pub fn timed_entry(&self, entry: &TimelineEntry) -> Option<SourceValue<'a>> {
         let line = match &entry.stimulus {
-            Stimulus::Commands { commands, .. } => self.command(commands.first()?.id)?.line,
-            Stimulus::Fault(fault) => self.fault(entry.at, fault)?.0.place().line,
+            Stimulus::Commands { commands, .. } => self.declared.commands.get(&commands.first()?.id.0)?.line,
+            Stimulus::Fault(fault) => self.fault(entry.at, fault)?.0.head().line,
             Stimulus::Healing { .. } | Stimulus::Traffic(_) | Stimulus::Note(_) => return None,
         };
         let tables = || {
             self.scenario().and_then(|root| root.get("timeline")).into_iter().flat_map(|list| list.items())
         };
-        let table = tables().take_while(|table| table.place().line <= line).last()?;
+        let table =
+            tables().filter(|table| table.head().line <= line).max_by_key(|table| table.head().line)?;
 
-        let is_relative = self.written_times().any(|time| time.starts_with('+'));
+        let is_relative = self.timeline_values("at").any(|time| time.as_written().contains('+'));
         let is_single = table.entry("every").is_none() && table.entry("script").is_none();
         let written = crate::units::duration(table.entry("at")?.text()).ok()?;
         (is_single && !is_relative && SimTime::ZERO + written == entry.at).then_some(table)
@@ -137,6 +145,14 @@ impl<'a> SourceMap<'a> {
 pub fn places(scenario: &Scenario, outcome: &RunOutcome) -> Places {
     let (map, view) = (SourceMap::of(scenario), outcome.simulation.view());
     let mut places = Places::default();
+    for at in scenario.expectations.iter().map(|expectation| &expectation.at) {
+        if at.base().is_some() {
+            places
+                .inherited_expectations
+                .extend(map.line(at.joined_line()).map(|place| (at.joined_line(), place)));
+        }
+    }
+
     // Scripts that are played with another seed can send other commands.
     let shell = scenario.setup.shell.as_ref();
     let is_replayed = shell.is_some_and(|shell| shell.source.seed != view.seed());
@@ -145,10 +161,17 @@ pub fn places(scenario: &Scenario, outcome: &RunOutcome) -> Places {
     }
     let declared = map.declared;
 
+    // The steps of maintenance are those of the seed of the run.
+    let mut steps = SortedMap::new();
+    for (round, played) in maintenance::rounds(view.setup()) {
+        steps.extend(played.commands.iter().map(|command| (*command, round.line)));
+    }
+
     let mut definitions = SortedMap::new();
     for record in &outcome.recording.facts {
         if let Fact::Command { command: id, .. } = record.fact {
-            places.entries.extend(map.command(id).map(|place| (record.id, place)));
+            let place = map.command(id).or_else(|| map.line(*steps.get(&id)?));
+            places.entries.extend(place.map(|place| (record.id, place)));
             let Some(command) = outcome.recording.census.names().command(id) else { continue };
             let has_failed = !view.command_details(id).errors.is_empty();
             for create in created_services(command) {
@@ -171,7 +194,7 @@ pub fn places(scenario: &Scenario, outcome: &RunOutcome) -> Places {
         places.services.extend(place.map(|place| (name.clone(), place)));
     }
 
-    let mut lines = FaultLines::of(declared, &scenario.setup, view.seed());
+    let mut lines = FaultLines::of(declared, view.setup(), view.seed());
     for fault in outcome.recording.census.faults().all() {
         // A fault with a duration ends on the line on which it begins. A script may end it on another one.
         let place = match fault.ends.filter(|_| shell.is_none()) {
@@ -202,6 +225,11 @@ impl FaultLines {
             FaultPlan::of(setup).map(|plan| crate::fault_plan::draw_failures(plan, seed)).unwrap_or_default()
         {
             add(outage.at, &outage.faults, process.line);
+        }
+        for (round, played) in maintenance::rounds(setup) {
+            for (time, host) in &played.reboots {
+                add(*time, &[Fault::Shutdown { hosts: vec![*host], reboots: true }], round.line);
+            }
         }
         FaultLines(by_time)
     }

@@ -5,6 +5,7 @@ mod commands;
 pub(crate) mod controllers;
 mod faults;
 pub(crate) mod images;
+mod maintenance;
 mod placement;
 pub(crate) mod traffic;
 
@@ -135,7 +136,9 @@ impl Usage {
         let declared = &*scenario.declared;
         let run = Finished { scenario, declared, usage: self, simulation, objects, locale };
         gaps.extend_from_slice(&declared.gaps);
-        for find in [images::gaps, faults::gaps, commands::gaps, placement::gaps, traffic::gaps] {
+        for find in
+            [images::gaps, faults::gaps, commands::gaps, maintenance::gaps, placement::gaps, traffic::gaps]
+        {
             gaps.extend(find(&run));
         }
         declared.worded(gaps, locale)

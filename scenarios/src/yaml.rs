@@ -26,6 +26,14 @@ pub struct YamlPosition {
     pub is_block: bool,
 }
 
+impl YamlPosition {
+    /// Moves it behind a text with so many lines and bytes.
+    pub(crate) fn shift(&mut self, lines: usize, bytes: usize) {
+        self.line += lines;
+        self.bytes = (self.bytes.0 + bytes, self.bytes.1 + bytes);
+    }
+}
+
 /// A value and its place.
 #[derive(Clone, Debug, Default)]
 pub struct Spanned<T> {

@@ -31,21 +31,24 @@ pub fn labels(setup: &Setup) -> Vec<&str> {
 /// divides them, as `zone=a` and `zone=b`. Hosts without that label then form a zone of their own.
 #[must_use]
 pub fn hosts(setup: &Setup) -> BTreeMap<String, Vec<String>> {
-    let divided = |label: Option<&str>| {
-        let mut zones: BTreeMap<String, Vec<String>> = BTreeMap::new();
-        for host in setup.hosts.values() {
-            let zone = match label.map(|label| (label, host.labels.get(label))) {
-                None => setup.zones.get(host.zone).cloned().unwrap_or_default(),
-                Some((label, Some(value))) => format!("{label}={value}"),
-                Some((label, None)) => format!("{label} unset"),
-            };
-            zones.entry(zone).or_default().push(host.name.clone());
-        }
-        zones
-    };
+    let label = dividing_label(setup);
+    let mut zones: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for host in setup.hosts.values() {
+        let zone = match label.map(|label| (label, host.labels.get(label))) {
+            None => setup.zones.get(host.zone).cloned().unwrap_or_default(),
+            Some((label, Some(value))) => format!("{label}={value}"),
+            Some((label, None)) => format!("{label} unset"),
+        };
+        zones.entry(zone).or_default().push(host.name.clone());
+    }
+    zones
+}
+
+/// The first of the [`labels`] with several values, if all hosts have the same `zone`.
+pub(crate) fn dividing_label(setup: &Setup) -> Option<&str> {
+    let declared: SortedSet<_> = setup.hosts.values().map(|host| host.zone).collect();
     let varies = |label: &&str| {
         setup.hosts.values().filter_map(|host| host.labels.get(*label)).collect::<SortedSet<_>>().len() > 1
     };
-    let declared = divided(None);
-    if declared.len() > 1 { declared } else { divided(labels(setup).into_iter().find(varies)) }
+    if declared.len() > 1 { None } else { labels(setup).into_iter().find(varies) }
 }

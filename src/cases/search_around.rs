@@ -1,5 +1,6 @@
 //! The search around a scenario with a harness. It ends at the first case that fails.
 use rayon::iter::{IntoParallelIterator, ParallelIterator};
+use scenarios::Location;
 use scenarios::cluster::Trial;
 use scenarios::runner::{NoRunObserver, RunObserver};
 use storms::around::{
@@ -129,11 +130,11 @@ impl Runner<'_> {
         }
         let mut observer = case.observer(self.base);
         let trial = self.run_text(case, &mut observer)?;
-        let lines: Vec<usize> = trial.judgements.iter().map(|judgement| judgement.at.line).collect();
+        let lines: Vec<Location> = trial.judgements.iter().map(|judgement| judgement.at.clone()).collect();
         Ok(self.passed(&trial, observer, &lines))
     }
 
-    fn passed(&self, trial: &Trial, observer: CaseObserver, expectation_lines: &[usize]) -> Passed {
+    fn passed(&self, trial: &Trial, observer: CaseObserver, expectation_lines: &[Location]) -> Passed {
         let mut passed = Passed::of(trial, observer, Some(self.base));
         passed.exercise.end = passed.exercise.end.with_untested(trial.cluster.untested(), expectation_lines);
         passed

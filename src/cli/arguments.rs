@@ -285,10 +285,24 @@ pub(crate) struct TestArguments {
     /// Check all invariants of the simulator after every event
     #[arg(long)]
     pub(crate) check: bool,
+    /// Output format
+    #[arg(long, value_enum, default_value_t = TestFormat::Text)]
+    pub(crate) format: TestFormat,
     #[command(flatten)]
     pub(crate) verdict: VerdictArguments,
     #[command(flatten)]
     values: ValuesArgument,
+}
+
+/// A format of test results.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+pub(crate) enum TestFormat {
+    /// Human-readable text
+    Text,
+    /// One JSON object
+    Json,
+    /// JUnit XML, with a test case for each scenario and seed
+    Junit,
 }
 
 #[derive(Args, Debug)]

@@ -32,6 +32,13 @@ pub(crate) const FILES: &[(&str, &str)] = &examples![
     "shop/deployed.yml",
     "shop/docker-stack.yml",
     "shop/images.yml",
+    "suite/base.yaml",
+    "suite/host-crash.yaml",
+    "suite/patching.yaml",
+    "suite/release.yaml",
+    "suite/spread.yaml",
+    "suite/stack.yml",
+    "suite/zone-loss.yaml",
     "update.yaml",
     "web-stack.yml",
 ];

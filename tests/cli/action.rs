@@ -286,3 +286,43 @@ fn a_merge_queue_compares_with_the_base_of_its_group() {
     assert!(ran.code == 0 && runner.read("summary").contains("shop/web:2"), "{ran:?}");
     assert_eq!(runner.read("calls"), "");
 }
+
+fn test_suite(runner: &Runner, arguments: &str) -> ProgramOutput {
+    let mut command = runner.script("test");
+    command.env("SWARM_SIM_TEST", arguments).current_dir(&runner.0);
+    finish(command)
+}
+
+#[test]
+fn the_action_marks_the_line_that_fails_in_a_suite() {
+    let runner = Runner::new("action-suite");
+    fs::create_dir(runner.0.join("my suite")).expect("created");
+    let base = "cluster: { managers: 1 }\ntimeline: [{ at: 0s, docker: service create --name web nginx }]\n\
+                expect:\n  - { at: 9s, service: web, running: 1, because: \"100%\" }\n";
+    runner.write("my suite/base.yaml", base);
+    runner.write("my suite/calm.yaml", "extends: base.yaml\n");
+    runner.write(
+        "my suite/scaled.yaml",
+        "extends: base.yaml\ntimeline: [{ at: 1s, docker: service scale web=2 }]\n",
+    );
+
+    let ran = test_suite(&runner, "'my suite' --seeds 0..3");
+    let marks: Vec<&str> = ran.stdout.lines().filter(|line| line.starts_with("::error")).collect();
+    assert_eq!((ran.code, marks.len()), (1, 1), "{}{}", ran.stdout, ran.stderr);
+    assert!(
+        marks[0].starts_with("::error file=my suite/base.yaml,line=4,title=scaled::at 9s, service web"),
+        "{}",
+        marks[0]
+    );
+    assert!(marks[0].ends_with("%0ATo replay it: swarm-sim run 'my suite/scaled.yaml'"), "{}", marks[0]);
+    assert!(runner.read("summary").contains("    PASS calm\n    FAIL scaled (3 of 3 seeds)\n"));
+
+    runner.write("my suite/scaled.yaml", "extends: base.yaml\nuntil: soon\n");
+    let ran = test_suite(&runner, "'my suite'");
+    assert_eq!(ran.code, 2);
+    assert!(
+        ran.stdout.contains("\n::error file=my suite/scaled.yaml,line=2,title=swarm-sim::"),
+        "{}",
+        ran.stdout
+    );
+}

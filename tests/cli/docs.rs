@@ -2,7 +2,7 @@
 //!
 //! | block | what the test does |
 //! |---|---|
-//! | `yaml` with a line `name: X`, or a first line `# X.yml` | writes that file; if a command has written it already, both must be equal |
+//! | `yaml` with a line `name: X`, or a first line `# X.yml` or `# X.yaml` | writes that file; if a command has written it already, both must be equal |
 //! | `diff` | applies the change to that file |
 //! | `text` that begins with `$ ` | runs the commands in bash and compares their output; `...` stands for any lines |
 //!
@@ -155,7 +155,11 @@ fn compare(page: &str, wrong: &mut Vec<String>) -> (PathBuf, usize) {
 }
 
 fn file_name(yaml: &str) -> Option<String> {
-    let comment = yaml.lines().next()?.strip_prefix("# ").filter(|name| name.ends_with(".yml"));
+    let comment = yaml
+        .lines()
+        .next()?
+        .strip_prefix("# ")
+        .filter(|name| !name.contains(' ') && (name.ends_with(".yml") || name.ends_with(".yaml")));
     let of_scenario = || yaml.lines().find_map(|line| Some(format!("{}.yaml", line.strip_prefix("name: ")?)));
     comment.map(str::to_owned).or_else(of_scenario)
 }

@@ -74,6 +74,7 @@ fn the_objectives_of_a_site_count_what_it_needs() {
           FAIL  at the end, site shop: availability at least 99.9%
                 expected availability at least 99.9%, saw 76 %, 240 of 1000 requests lost, 24000 % of the error budget (a.yaml:14)
                 The greatest loss: db did not run.
+          To replay it: swarm-sim run a.yaml
         0 passed, 1 failed
     "#]].assert_eq(&typed(&folder, "test a.yaml").stdout);
 }
@@ -490,6 +491,7 @@ fn a_partition_is_not_tested_for_a_site_without_calls() {
         FAIL a (seed 0)
           a.yaml:12: this expectation passed without evidence: no call to db was simulated, so the fault of the network at 30s may have cost more
             Give the image of its caller `calls` under `server`.
+          To replay it: swarm-sim run a.yaml
         Something was not tested in 1 run. Correct it, or add `allow_no_effect: true` to an entry that is meant so.
         0 passed, 1 failed
     "#]].assert_eq(&typed(&folder_with("site-partition", &scenario), "test a.yaml --strict").stdout);
@@ -505,6 +507,7 @@ fn the_requests_of_a_site_must_cover_its_outages() {
         FAIL a (seed 0)
           a.yaml:12: this expectation passed without evidence: the site shop was down for 68.697 s in which no request was sent to it
             Let the traffic cover that time: check its `at` and `for`.
+          To replay it: swarm-sim run a.yaml
         Something was not tested in 1 run. Correct it, or add `allow_no_effect: true` to an entry that is meant so.
         0 passed, 1 failed
     "#]]

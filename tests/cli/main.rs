@@ -73,6 +73,7 @@ mod stack_options;
 mod storm;
 mod storm_file;
 mod story;
+mod suites;
 mod summary;
 mod sweep;
 #[cfg(unix)]

@@ -48,7 +48,7 @@ fn the_examples_are_written_once_and_replace_no_file() {
     assert!(!run(&folder, &["doctor", "examples/mine.json"]).stderr.contains("--examples"));
 
     let first = run(&folder, &["new", "--examples"]);
-    assert_eq!((first.code, first.stdout.as_str()), (0, "Wrote 22 example files to the folder examples.\n"));
+    assert_eq!((first.code, first.stdout.as_str()), (0, "Wrote 29 example files to the folder examples.\n"));
     assert_eq!(run(&folder, &doctor).code, 1);
     assert!(run(&folder, &["plan", "examples/shop"]).stderr.contains("help: name a file in that folder"));
 

@@ -102,7 +102,7 @@ fn check_library(release: &str, folder: &Path) {
     state_ties_by_id(&folder.join("library"));
     let ran = run(folder, &["test", "--check", "--no-strict", "--fail-on", "expectations", "library"]);
     let (mut changes, mut runs, mut name) = (BTreeSet::new(), 0, "");
-    for line in ran.stdout.lines() {
+    for line in ran.stdout.lines().filter(|line| !line.starts_with("  To replay it: ")) {
         if let Some(heading) = line.strip_prefix("PASS ").or_else(|| line.strip_prefix("FAIL ")) {
             name = heading.split(' ').next().expect("a run has a name");
             runs += 1;

@@ -26,7 +26,8 @@ fn every_scenario_of_a_folder_is_run_and_failures_are_explained() {
          FAIL wrong (seed 7)\n  \
            FAIL  at 35s, node worker-2: availability Drain\n        \
                  expected availability Drain, saw Active since 0.000 s (./wrong.yaml:9)\n        \
-                 The run recorded no harm to its subject at that time.\n\
+                 The run recorded no harm to its subject at that time.\n  \
+           To replay it: swarm-sim run ./wrong.yaml\n\
          1 passed, 1 failed\n"
     );
 }
@@ -55,10 +56,7 @@ fn subfolders_and_all_endings_are_tested_and_the_rest_is_named() {
 #[test]
 fn a_range_of_seeds_gives_a_run_for_each() {
     let ran = run(&folder("test-seeds"), &["test", "worker-failure", "--seeds", "0..3", "--jobs", "2"]);
-    let seeds: Vec<&str> = ran.stdout.lines().collect();
-    let expected = [0, 1, 2].map(|seed| format!("PASS worker-failure (seed {seed})"));
-    assert_eq!(seeds[..3], expected);
-    assert_eq!((ran.code, seeds[3]), (0, "3 passed"));
+    assert_eq!((ran.code, ran.stdout.as_str()), (0, "PASS worker-failure (seeds 0 to 2)\n3 passed\n"));
 }
 
 #[test]

@@ -29,6 +29,7 @@ fn every_command_has_the_list_and_tests_fail_for_it() {
         FAIL bad-release (seed 0)
           a.yaml:6: no service or container used the image `shop/web:2`
             Did you mean `ghcr.io/shop/web:2`?
+          To replay it: swarm-sim run a.yaml
         Something was not tested in 1 run. Correct it, or add `allow_no_effect: true` to an entry that is meant so.
         0 passed, 1 failed
     "#]]

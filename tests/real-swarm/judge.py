@@ -137,13 +137,19 @@ def meets(values: Values, condition: Condition) -> bool:
     if condition["key"] not in values:
         return False
     value = values[condition["key"]]
+    if "groups" in condition:
+        hosts = value if isinstance(value, list) else []
+        counts = [sum(host in group for host in hosts) for group in condition["groups"]]
+        return bool(counts) and all(is_within(count, condition) for count in counts)
     if "one_of" in condition:
         return value in condition["one_of"]
     if "contains" in condition:
         return all(condition["contains"] in str(text) for text in (value if isinstance(value, list) else [value]))
-    return (
-        isinstance(value, int) and value >= condition["min"] and (condition["max"] is None or value <= condition["max"])
-    )
+    return isinstance(value, int) and is_within(value, condition)
+
+
+def is_within(count: int, condition: Condition) -> bool:
+    return count >= condition["min"] and (condition["max"] is None or count <= condition["max"])
 
 
 def decide(expectation: Expectation, spans: list[Span], slack: Slack) -> Verdict:

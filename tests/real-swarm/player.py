@@ -13,6 +13,7 @@ from typing import NamedTuple
 from clients import Clients
 from faults import Faults
 from judge import LATE
+from maintenance import Operator
 from processes import Failure
 from recording import Recording
 from sampler import Sampler
@@ -36,7 +37,8 @@ def play(script: Script, beside: Path, folder: Path, logs: Path) -> Recording:
 class Player:
     def __init__(self, script: Script, beside: Path, folder: Path, logs: Path) -> None:
         self.script = script
-        self.sampler = Sampler(watches_containers=any(map(needs_containers, script["expectations"])))
+        watches_containers = "rounds" in script or any(map(needs_containers, script["expectations"]))
+        self.sampler = Sampler(watches_containers)
         self.stage = Stage(script, folder, logs, self.sampler.add_data)
         self.clients = Clients(self.stage, self.sampler, beside)
         self.faults = Faults(self.stage, self.sampler)
@@ -75,6 +77,9 @@ class Player:
             steps.append(
                 Step(client["at"], threading.Thread(target=self.clients.run, args=(client,), daemon=True).start)
             )
+        for entry in self.script.get("rounds", []):
+            operator = Operator(entry, self.stage, self.sampler)
+            steps.append(Step(entry["at"], threading.Thread(target=operator.run, daemon=True).start))
         return sorted((step for step in steps if step.at <= self.script["until"]), key=lambda step: step.at)
 
     def sleep_until(self, at: float) -> None:

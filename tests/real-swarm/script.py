@@ -164,6 +164,16 @@ class FaultStep(TypedDict):
     fault: HostFault | LinkFault | ContainerFault | Push | SlowRegistry
 
 
+class Round(TypedDict):
+    """Rolling maintenance."""
+
+    at: float
+    hosts: list[str]
+    down: float
+    # None waits until all services have their replicas again.
+    pause: float | None
+
+
 class Subject(TypedDict):
     kind: Literal["service", "node", "task", "cluster", "command", "requests"]
     name: NotRequired[str]
@@ -182,6 +192,8 @@ class Condition(TypedDict):
     max: NotRequired[int | None]
     one_of: NotRequired[list[str | None]]
     contains: NotRequired[str]
+    # The value lists a host for each task, and the bounds are for each of these groups of hosts.
+    groups: NotRequired[list[list[str]]]
 
 
 class Expectation(TypedDict):
@@ -208,6 +220,7 @@ class Script(TypedDict):
     strangers: list[str]
     clients: list[Client]
     faults: list[FaultStep]
+    rounds: NotRequired[list[Round]]
     expectations: list[Expectation]
     refusals: list[str]
 
@@ -235,12 +248,13 @@ def expected_commands(script: Script) -> set[int]:
 
 def needs_containers(expectation: Expectation) -> bool:
     """Whether it is about something that the managers do not list."""
-    return any(condition["key"] in ("alive", "data") for condition in expectation["conditions"])
+    return any(condition["key"] in ("alive", "alive_on", "data") for condition in expectation["conditions"])
 
 
 def change_times(script: Script) -> list[float]:
     """The times of all faults and of all commands that change something, in order."""
     times = [step["at"] for step in script["faults"]]
+    times += [entry["at"] for entry in script.get("rounds", [])]
     for client in script["clients"]:
         if any(command["changes"] for command in client["commands"]):
             times.append(client["at"])

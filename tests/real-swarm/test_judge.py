@@ -37,6 +37,17 @@ def test_the_expectations_of_the_file_hold() -> None:
     assert set(verdicts(script, recording.load(RECORDING))) == {Verdict.HOLDS}
 
 
+def test_a_round_of_maintenance_has_the_steps_of_the_simulator(tmp_path: Path) -> None:
+    file = HERE / "scenarios/maintenance.yaml"
+    played = recording.load(file.with_suffix(".json.gz"))
+    assert set(verdicts(resolve([file])[0], played)) == {Verdict.HOLDS}
+
+    # Three replicas cannot cover four nodes.
+    wrong = tmp_path / file.name
+    wrong.write_text(file.read_text() + "  - { at: 280s, service: web, per: node, running: 1 }\n")
+    assert verdicts(resolve([wrong])[0], played)[-1] == Verdict.FAILS
+
+
 @pytest.mark.parametrize(
     "wrong",
     [

@@ -108,12 +108,14 @@ class History:
             alive = sum(services.count(name) for services in state["alive"].values())
             # A program reports a moment after its container has started.
             lacks_data = alive > 0 and name not in self.services_with_data
+            values["alive_on"] = sorted(host for host, names in state["alive"].items() for own in names if own == name)
             values |= {"alive": alive, "data": "none" if lacks_data else self.data(name, state)}
         tasks = [task for task in state["store"]["tasks"] if task["service"] == name]
         for service in state["store"]["services"]:
             if service["name"] == name:
                 values |= {
                     "running": sum(map(is_running, tasks)),
+                    "running_on": sorted(self.hosts.get(task["node"], "") for task in tasks if is_running(task)),
                     "pending": sum(is_wanted(task) and not task["node"] for task in tasks),
                     "tasks": len(tasks),
                     "completed": service["completed"],

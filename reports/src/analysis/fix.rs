@@ -63,6 +63,8 @@ pub enum FixAction {
     Demote(Vec<String>),
     /// Steps of the timeline come so much later after the step before them.
     Wait(SimDuration),
+    /// A round of maintenance gets the shortest pause that was safe with so many seeds. With the slowest of these, it `takes` this long.
+    Pause { pause: SimDuration, takes: SimDuration, seeds: usize },
     /// This node becomes active.
     Activate(String),
     /// A node gets a label, which is written as `key=value`.

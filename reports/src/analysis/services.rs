@@ -81,14 +81,15 @@ impl ServiceRow {
         self.has_users() || self.role == Role::Serves && !self.impact.ids.is_empty()
     }
 
-    /// The number of replicas that served for at least nine tenths of a period, if there is one.
+    /// The number of replicas that served for at least nine tenths of a period, if there is one and it was never lower.
     pub(crate) fn constant_serving(&self, period: &Range<SimTime>) -> Option<u64> {
         let mut times = SortedMap::<u64, u64>::new();
         for (span, counts) in self.history.as_ref()?.spans(period.clone()) {
             *times.entry(counts.serving).or_default() += span.end.since(span.start).as_millis();
         }
         let whole = period.end.since(period.start).as_millis();
-        times.into_iter().find(|(_, time)| time * 10 >= whole * 9).map(|(serving, _)| serving)
+        let (lowest, time) = times.into_iter().find(|(_, time)| *time > 0)?;
+        (time * 10 >= whole * 9).then_some(lowest)
     }
 
     pub(crate) fn has_users(&self) -> bool {

@@ -17,6 +17,8 @@ pub struct Untested {
     pub problem: String,
     /// The likely fix.
     pub fix: String,
+    /// True if the file is a base of the scenario.
+    pub is_inherited: bool,
 }
 
 /// The kinds of input that a run can leave untested.
@@ -43,10 +45,12 @@ pub enum UntestedKind {
     Service,
     /// A controller that never acted in a search.
     Controller,
+    /// A round of maintenance that has not finished.
+    Maintenance,
 }
 
 impl UntestedKind {
-    pub(crate) const ALL: [Self; 10] = [
+    pub(crate) const ALL: [Self; 11] = [
         Self::Image,
         Self::Fault,
         Self::FailureProcess,
@@ -57,6 +61,7 @@ impl UntestedKind {
         Self::Expectation,
         Self::Service,
         Self::Controller,
+        Self::Maintenance,
     ];
 
     /// Its name in JSON, such as `failure_process`.
@@ -73,6 +78,7 @@ impl UntestedKind {
             Self::Expectation => "expectation",
             Self::Service => "service",
             Self::Controller => "controller",
+            Self::Maintenance => "maintenance",
         }
     }
 }
@@ -88,6 +94,6 @@ impl Untested {
         problem: String,
         fix: String,
     ) -> Self {
-        Untested { kind, subject, file, line, problem, fix }
+        Untested { kind, subject, file, line, problem, fix, is_inherited: false }
     }
 }

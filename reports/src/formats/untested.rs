@@ -65,19 +65,32 @@ impl fmt::Display for Untested {
 }
 
 impl Untested {
-    /// Its object in JSON. It lacks the file, which may have moved when the object is read again.
+    /// Its object in JSON. It lacks the file of the scenario, which may have moved when the object is read again, but names a base.
     #[must_use]
     pub fn json(&self) -> Value {
-        let Untested { kind, subject, line, problem, fix, file: _ } = self;
-        json!({ "kind": kind.name(), "subject": subject, "line": line, "problem": problem, "fix": fix })
+        let Untested { kind, subject, line, problem, fix, file, is_inherited } = self;
+        let mut object =
+            json!({ "kind": kind.name(), "subject": subject, "line": line, "problem": problem, "fix": fix });
+        if *is_inherited {
+            object["base"] = file.as_str().into();
+        }
+        object
     }
 
-    /// Reads what [`Self::json`] has written. The file is empty.
+    /// Reads what [`Self::json`] has written. The file is empty, unless it is a base.
     #[must_use]
     pub fn from_json(object: &Value) -> Option<Self> {
         let text = |key: &str| object[key].as_str().map(str::to_owned);
         let kind = UntestedKind::ALL.into_iter().find(|kind| object["kind"] == kind.name())?;
         let line = usize::try_from(object["line"].as_u64()?).ok()?;
-        Some(Untested::new(kind, text("subject")?, String::new(), line, text("problem")?, text("fix")?))
+        let entry = Untested::new(
+            kind,
+            text("subject")?,
+            text("base").unwrap_or_default(),
+            line,
+            text("problem")?,
+            text("fix")?,
+        );
+        Some(Untested { is_inherited: !entry.file.is_empty(), ..entry })
     }
 }

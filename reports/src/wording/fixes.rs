@@ -60,6 +60,15 @@ fn clause(action: &FixAction, locale: Locale) -> String {
         }
         FixAction::Demote(nodes) => say!(locale, "fix-demote", nodes = locale.conjoin(nodes)),
         FixAction::Wait(pause) => say!(locale, "fix-wait", time = duration(*pause, locale)),
+        FixAction::Pause { pause, takes, seeds } => {
+            say!(
+                locale,
+                "fix-pause",
+                time = duration(*pause, locale),
+                takes = duration(*takes, locale),
+                seeds = *seeds
+            )
+        }
         FixAction::Activate(node) => say!(locale, "fix-activate", node),
         FixAction::LabelNode { node, label } => say!(locale, "fix-label-node", node, label),
         FixAction::Command(command) => say!(locale, "fix-command", command),

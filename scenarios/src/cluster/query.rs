@@ -1,4 +1,5 @@
 //! Questions about a named object, for which an unknown name is an error.
+use std::collections::BTreeMap;
 use std::fmt;
 use std::ops::RangeInclusive;
 
@@ -9,6 +10,7 @@ use sim_core::kernel::SortIndirect;
 use sim_core::model::{HostId, TaskId, Volume};
 
 use super::{Cluster, ServiceStatus, SimTime};
+use crate::placement::{self, GroupTasks, Grouping};
 use crate::suggest;
 
 /// The kind of a name that can belong to anything.
@@ -21,7 +23,7 @@ pub enum QueryError {
     /// Nothing of this kind has the name.
     #[non_exhaustive]
     UnknownName {
-        /// What was looked for: `host`, `service`, `task` or `traffic source`, or `subject` if it could be anything.
+        /// What was looked for: `host`, `service`, `task`, `traffic source` or `grouping`, or `subject` if it could be anything.
         kind: &'static str,
         /// The name.
         name: String,
@@ -170,6 +172,21 @@ impl Cluster {
     /// If the cluster has no such service.
     pub fn try_service(&self, name: &str) -> Result<ServiceStatus, QueryError> {
         self.status_of(name).ok_or_else(|| QueryError::unknown("service", name, self.services()))
+    }
+
+    /// The tasks of a service in each group of nodes, as an expectation with `per` counts them. `per` is `node`, `zone` or
+    /// `node.labels.KEY`. A group counts if the constraints of the service allow one of its nodes, even if that is down or drained. Empty
+    /// while the service does not exist, as for [`Cluster::tasks`].
+    ///
+    /// # Errors
+    /// If `per` has none of these forms.
+    pub fn tasks_per(&self, service: &str, per: &str) -> Result<BTreeMap<String, GroupTasks>, QueryError> {
+        let grouping =
+            Grouping::parse(per).ok_or_else(|| QueryError::unknown("grouping", per, Grouping::FORMS))?;
+        if !self.service(service).exists() {
+            return Ok(BTreeMap::new());
+        }
+        Ok(placement::tasks_per(service, &grouping, self.objects(), self.simulation.view()))
     }
 
     /// Succeeds if a service has had this name.

@@ -1,6 +1,8 @@
 //! Writes values as the YAML of scenario files: short ones in flow style, long ones in block style.
 use serde_json::{Map, Value};
 
+use crate::yaml::{YamlNode, to_json};
+
 /// The widest line.
 const WIDTH: usize = 110;
 
@@ -24,6 +26,11 @@ pub fn file(keys: &Value) -> String {
         write(value, 2, WIDTH, verbatim, &mut text);
     }
     text
+}
+
+/// A whole file from its tree.
+pub(crate) fn of_tree(root: &YamlNode) -> String {
+    file(&to_json(root.clone()))
 }
 
 /// A value after a key or a dash. `indent` is the number of spaces before the lines that follow, `used` the width of

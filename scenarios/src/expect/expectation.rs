@@ -1,7 +1,7 @@
 //! An expectation of a scenario, and its result.
 use super::{
-    ClusterCondition, ContainerCount, ExpectationSubject, NodeCondition, Objective, ServiceCondition,
-    TrafficCondition, When,
+    ClusterCondition, ContainerCount, ExpectationSubject, GroupCondition, NodeCondition, Objective,
+    ServiceCondition, TrafficCondition, UnmetGroup, When,
 };
 use crate::Periods;
 use crate::error::Location;
@@ -52,6 +52,18 @@ impl Expectation {
             }
         }
         objectives.into_iter()
+    }
+
+    /// Its conditions on each group of nodes.
+    pub(crate) fn group_conditions(&self) -> impl Iterator<Item = &GroupCondition> {
+        let conditions = if let ExpectationSubject::Service { conditions, .. } = &self.subject {
+            &conditions[..]
+        } else {
+            &[]
+        };
+        conditions.iter().filter_map(|condition| {
+            if let ServiceCondition::PerGroup(group) = condition { Some(group) } else { None }
+        })
     }
 
     /// The standalone containers that it counts, if they are its subject.
@@ -107,4 +119,5 @@ pub struct Judgement {
     /// For `sometimes`, when its conditions have held.
     #[doc(hidden)]
     pub held: Periods,
+    pub(crate) unmet_group: Option<UnmetGroup>,
 }

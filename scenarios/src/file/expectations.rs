@@ -34,6 +34,8 @@ tables! {
         command: Option<YamlText>,
         /// Subject: the cluster, with its conditions.
         cluster: Option<Spanned<ClusterStateFile>>,
+        /// Service: `running` and `alive` hold for each `node`, `zone` or value of `node.labels.KEY` that its constraints allow.
+        per: Option<YamlText>,
         /// Service or node: the number of tasks that the managers list as running.
         running: Option<NumberOrBounds>,
         /// Service, node or containers: the number of containers that really run, whatever the managers know.

@@ -8,10 +8,11 @@ pub(super) const ENTRY_TIMES: &[&str] = &["at", "every"];
 
 /// The actions of the timeline.
 pub(super) const ACTIONS: Subjects = &[
-    ("docker", &["at", "every", "id", "on", "ip", "input", "placeholders", "allow_no_effect"]),
-    ("script", &["at", "on", "allow_mistakes", "allow_no_effect"]),
+    ("docker", &["at", "every", "id", "on", "ip", "input", "folder", "placeholders", "allow_no_effect"]),
+    ("script", &["at", "on", "folder", "allow_mistakes", "allow_no_effect"]),
     ("fault", &["at", "every", "allow_no_effect"]),
-    ("traffic", &["at", "allow_no_effect"]),
+    ("traffic", &["at", "folder", "allow_no_effect"]),
+    ("maintain", &["at", "allow_no_effect"]),
     ("note", ENTRY_TIMES),
     ("interrupt", &["at", "every", "allow_no_effect"]),
 ];
@@ -35,6 +36,7 @@ pub(super) const CONDITIONS: Subjects = &[
             "data",
             "availability",
             "downtime",
+            "per",
         ],
     ),
     ("site", &["availability", "downtime"]),

@@ -6,7 +6,7 @@ use super::{
 use crate::yaml::Spanned;
 
 tables! {
-    /// An entry of the timeline: exactly one of docker, script, fault, interrupt, traffic and note.
+    /// An entry of the timeline: exactly one of docker, script, fault, maintain, interrupt, traffic and note.
     struct EntryFile like "{ at: 10s, docker: \"service scale web=5\" }" {
         /// The time since the start of the run, such as `30s`, or since the entry before, such as `+20s`.
         at: YamlText,
@@ -20,6 +20,8 @@ tables! {
         ip: Option<YamlText>,
         /// The standard input of the command.
         input: Option<YamlText>,
+        /// The folder at which the paths of this entry begin. Default: that of the file.
+        folder: Option<YamlText>,
         /// A docker command, a list of them, or a `|` block with one on each line.
         docker: Option<TextOrList<YamlText>>,
         /// With `docker`: `true` lets `stack deploy` use placeholders for unset variables and missing files.
@@ -32,12 +34,24 @@ tables! {
         allow_no_effect: Option<YamlText>,
         /// A fault or a repair.
         fault: Option<Spanned<FaultFile>>,
+        /// Drains and reboots hosts, one after the other.
+        maintain: Option<Spanned<MaintenanceFile>>,
         /// A fault at one request of a controller.
         interrupt: Option<Spanned<InterruptFile>>,
         /// Clients begin to send requests.
         traffic: Option<Spanned<TrafficFile>>,
         /// A remark for the story.
         note: Option<YamlText>,
+    }
+
+    /// Rolling maintenance: each host is drained, rebooted once it is empty, and activated again.
+    struct MaintenanceFile like "{ hosts: workers, down: 60s, pause: healed }" {
+        /// The hosts in their order, or `workers`, `managers` or `all`. The leader comes last.
+        hosts: NameList,
+        /// How long each host is down. Default: `60s`.
+        down: Option<YamlText>,
+        /// The time before the next host, or `healed` (the default): until all services have their replicas again.
+        pause: Option<YamlText>,
     }
 
     /// Requests from outside, or from the tasks of a service.

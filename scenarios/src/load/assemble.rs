@@ -105,6 +105,7 @@ pub(super) fn assemble(
     }
 
     check_scripts(&mut reader, &timeline);
+    check_rounds(&mut reader, &timeline);
     let is_played_beforehand =
         !timeline.scripts.is_empty() || !timeline.plan.is_empty() || reader.setup.fast_forward.is_some();
     // Until the scripts are played, the expectations are not read, and the end is not known.
@@ -198,6 +199,20 @@ fn check_scripts(reader: &mut Reader<'_>, timeline: &ResolvedTimeline) {
     {
         let problem = Problem::Contradiction("a script cannot be combined with `failures` or fast-forward");
         reader.fail(script.at.clone(), problem, "write its commands as `docker` entries");
+    }
+}
+
+/// Reports maintenance in a scenario whose run cannot be followed second by second beforehand.
+fn check_rounds(reader: &mut Reader<'_>, timeline: &ResolvedTimeline) {
+    let Some(at) = &timeline.first_round else { return };
+    if !timeline.scripts.is_empty() {
+        let problem = Problem::Contradiction("`maintain` cannot be combined with a script");
+        reader.fail(at.clone(), problem, "write the commands of the script as `docker` entries");
+    } else if reader.setup.fast_forward.is_some() {
+        let problem = Problem::Contradiction(
+            "`maintain` cannot be combined with fast-forward, which `failures` turns on",
+        );
+        reader.fail(at.clone(), problem, "write `fast_forward: false` under `cluster.settings`");
     }
 }
 

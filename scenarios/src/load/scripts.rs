@@ -57,8 +57,9 @@ fn declared_with_scripts(
     source: &SourceText<'_>,
 ) -> Declared {
     let mut declared = Declared::clone(&scenario.declared);
-    let first_line =
-        |entry: &ScriptEntry| if entry.is_block { source.row(&entry.at, 0).line } else { entry.at.line };
+    let first_line = |entry: &ScriptEntry| {
+        if entry.is_block { source.row(&entry.at, 0).joined_line() } else { entry.at.joined_line() }
+    };
     let first_lines: Vec<usize> = scripts.iter().map(first_line).collect();
     let line = |index: usize, row: usize| first_lines[index] + if scripts[index].is_block { row } else { 0 };
     for (exchange, &(index, row)) in player.places.iter().enumerate() {
@@ -122,7 +123,9 @@ fn play(Unplayed { scenario, scripts }: &Unplayed, client: &Client<'_>) -> Playe
         |setup| {
             let mut player =
                 Player::new(setup, scenario.seed, client, Wording::of(scenario, Locale::ENGLISH));
-            scripts.iter().for_each(|entry| player.play(entry.script.clone(), client));
+            scripts
+                .iter()
+                .for_each(|entry| player.play(entry.script.clone(), &client.in_folder(&entry.folder)));
             player
         },
         Player::setup,

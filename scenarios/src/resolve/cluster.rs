@@ -146,7 +146,7 @@ impl ResolvedCluster {
         host.availability = read.unwrap_or_default();
         let read = reader.given(&file.platform, "platform", read_platform);
         host.platform = read.unwrap_or(host.platform);
-        reader.declared.hosts.insert(host.name.clone(), at.line);
+        reader.declared.hosts.insert(host.name.clone(), at.joined_line());
         if let Some(PluginsFile { volume, log }) = &file.plugins {
             for (kind, key, names) in [("Volume", "volume", volume), ("Log", "log", log)] {
                 let texts = names.iter().flat_map(TextOrList::texts);

@@ -14,15 +14,16 @@ use reports::analysis::sites::Site;
 
 use super::cluster::ResolvedCluster;
 use super::names::PlaceNames;
-use super::reader::{HERE, Read, Reader, number, word};
+use super::reader::{HERE, Read, Reader, number, position, word};
 use super::timeline::ResolvedTimeline;
 use crate::Expectation;
 use crate::error::{Location, Problem};
 use crate::expect::{
-    Bounds, ClusterCondition, ContainerCount, DataCondition, ExpectationSubject, NodeCondition, Objective,
-    ServiceCondition, TrafficCondition, When,
+    Bounds, ClusterCondition, ContainerCount, DataCondition, ExpectationSubject, GroupCondition, GroupCount,
+    NodeCondition, Objective, ServiceCondition, TrafficCondition, When,
 };
 use crate::file::{self, ExpectationFile, NumberOrBounds, TextOrTable};
+use crate::placement::Grouping;
 use crate::yaml::Spanned;
 pub(super) use words::task_name;
 
@@ -42,6 +43,18 @@ pub(crate) fn resolve(
         })
     };
     files.iter().enumerate().filter_map(read).collect()
+}
+
+/// A count as one that holds in each group of nodes.
+fn in_each_group(condition: &ServiceCondition, per: &Grouping) -> Option<ServiceCondition> {
+    let (count, bounds) = if let ServiceCondition::Running(bounds) = condition {
+        (GroupCount::Running, *bounds)
+    } else if let ServiceCondition::Alive(bounds) = condition {
+        (GroupCount::Alive, *bounds)
+    } else {
+        return None;
+    };
+    Some(ServiceCondition::PerGroup(GroupCondition { per: per.clone(), count, bounds }))
 }
 
 /// Reads one entry of the list.
@@ -65,6 +78,7 @@ impl ExpectationReader<'_, '_> {
         let subject = self.subject(when);
         let alive = self.bounds("alive", &self.file.alive);
         let containers = alive.and_then(|alive| self.containers(alive));
+        let per = self.grouping(when);
         let late = self.late();
         let objectives = self.take_objectives(when);
         let conditions = DataCondition::ALL.map(|condition| (condition.word(), condition));
@@ -81,6 +95,10 @@ impl ExpectationReader<'_, '_> {
                 conditions.extend(alive.map(ServiceCondition::Alive));
                 conditions.extend(data.map(ServiceCondition::Data));
                 conditions.extend(objectives.into_iter().map(ServiceCondition::Objective));
+                if let Some(per) = per {
+                    *conditions =
+                        conditions.iter().filter_map(|condition| in_each_group(condition, &per)).collect();
+                }
             }
             ExpectationSubject::Node { conditions, .. } => conditions.extend(alive.map(NodeCondition::Alive)),
             ExpectationSubject::Cluster { conditions } => {
@@ -93,6 +111,19 @@ impl ExpectationReader<'_, '_> {
             ExpectationSubject::Task { .. } | ExpectationSubject::Command { .. } => {}
         }
         Some(Expectation { when: when?, subject, site: self.site.take(), because, at: self.at.clone() })
+    }
+
+    /// The value of `per`, if it is given.
+    fn grouping(&mut self, when: Option<When>) -> Option<Grouping> {
+        // People mean that no group has the count, but it would only say that some group lacks it.
+        if matches!(when, Some(When::Never(..))) {
+            let help = "say what each group `always` has, such as `alive: { min: 1 }`";
+            self.reader.forbid("per", position(&self.file.per), "with `never`, it is ambiguous", help);
+        }
+        self.reader.given(&self.file.per, "per", |reader, text, at| {
+            Grouping::parse(text)
+                .or_else(|| reader.invalid(text, at, "grouping", "write `node`, `zone` or `node.labels.KEY`"))
+        })
     }
 
     /// The standalone containers that `alive` counts, if they are the subject.

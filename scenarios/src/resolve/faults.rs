@@ -16,7 +16,7 @@ use crate::yaml::Spanned;
 use crate::{suggest, units};
 
 /// The time from the shutdown of a `reboot` to the start of the engine, unless the file states it.
-const REBOOT: SimDuration = SimDuration::from_secs(60);
+pub(super) const REBOOT: SimDuration = SimDuration::from_secs(60);
 
 /// The faults of one entry. A fault of links between groups of hosts is one fault per pair.
 #[derive(Debug)]

@@ -13,6 +13,8 @@ pub(crate) type Script = (SimTime, Option<HostId>, String);
 pub(crate) struct ScriptEntry {
     pub(crate) script: Script,
     pub(crate) at: Location,
+    /// Where its paths begin, as seen from the scenario.
+    pub(crate) folder: String,
     pub(crate) is_block: bool,
     pub(crate) allows_mistakes: bool,
     /// True if lines without effect are listed as untested.

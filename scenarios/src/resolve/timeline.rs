@@ -1,6 +1,7 @@
 //! `timeline`: commands, faults, traffic and notes, in order of time.
 mod commands;
 mod failures;
+mod maintenance;
 mod stack_files;
 
 use std::collections::BTreeMap;
@@ -50,6 +51,8 @@ pub(crate) struct ResolvedTimeline {
     pub(crate) last: SimTime,
     /// The faults that are not among the entries yet, because they depend on the seed.
     pub(crate) plan: FaultPlan,
+    /// The place of the first entry with `maintain`.
+    pub(crate) first_round: Option<Location>,
 }
 
 /// The services that no `docker` entry creates.
@@ -108,6 +111,8 @@ struct Timeline<'a> {
     mentioned: Vec<(String, Location)>,
     /// False while an entry with `allow_no_effect` is read.
     expects_effect: bool,
+    /// Where the paths of the entry that is being read begin, as seen from the scenario.
+    folder: String,
     stack_files: stack_files::StackFiles,
     /// The first line of each `input` that is written as a block, for its aliases.
     input_lines: BTreeMap<String, usize>,
@@ -150,6 +155,7 @@ pub(crate) fn resolve(
         previous_time: (SimTime::ZERO, false),
         mentioned: Vec::new(),
         expects_effect: true,
+        folder: String::new(),
         stack_files: stack_files::StackFiles::default(),
     };
     timeline.resolved.controllers = controllers::resolve(reader, &file.controllers, &cluster.names);
@@ -256,12 +262,14 @@ impl Timeline<'_> {
             on,
             ip,
             input,
+            folder,
             docker,
             placeholders,
             script,
             allow_mistakes,
             allow_no_effect,
             fault,
+            maintain,
             interrupt,
             traffic,
             note,
@@ -271,6 +279,7 @@ impl Timeline<'_> {
             ("docker", docker.is_some()),
             ("script", script.is_some()),
             ("fault", fault.is_some()),
+            ("maintain", maintain.is_some()),
             ("traffic", traffic.is_some()),
             ("note", note.is_some()),
             ("interrupt", interrupt.is_some()),
@@ -291,6 +300,12 @@ impl Timeline<'_> {
             ("on", on, docker.is_some() || script.is_some(), "it requires `docker` or `script`"),
             ("ip", ip, docker.is_some() && on.is_some(), "it requires `docker` and `on`"),
             ("input", input, docker.is_some(), "it requires `docker`"),
+            (
+                "folder",
+                folder,
+                docker.is_some() || script.is_some() || traffic.is_some(),
+                "this entry reads no files",
+            ),
             ("placeholders", placeholders, docker.is_some(), "it requires `docker`"),
             ("allow_mistakes", allow_mistakes, script.is_some(), "it requires `script`"),
         ];
@@ -298,6 +313,7 @@ impl Timeline<'_> {
             reader.forbid(key, position(text).filter(|_| !is_allowed), reason, "");
         }
         self.expects_effect = reader.given(allow_no_effect, "allow_no_effect", Reader::boolean) != Some(true);
+        self.folder = reader.given(folder, "folder", Reader::text).unwrap_or_default();
         if let Some(lines) = docker {
             self.add_commands(reader, time, lines, &entry.value);
         }
@@ -309,10 +325,21 @@ impl Timeline<'_> {
             let at = reader.place(text.at, "script");
             let is_block = text.at.is_block;
             let expects_effect = self.expects_effect && !allows_mistakes;
-            self.resolved.scripts.push(ScriptEntry { script, at, is_block, allows_mistakes, expects_effect });
+            let folder = self.folder.clone();
+            self.resolved.scripts.push(ScriptEntry {
+                script,
+                at,
+                folder,
+                is_block,
+                allows_mistakes,
+                expects_effect,
+            });
         }
         if let Some(fault) = fault {
             reader.within("fault", |reader| self.add_faults(reader, time, fault));
+        }
+        if let Some(file) = maintain {
+            reader.within("maintain", |reader| self.add_round(reader, time, file));
         }
         if let Some(file) = interrupt {
             let (all, when) = (&mut self.resolved.controllers, (time, self.expects_effect));
@@ -334,6 +361,15 @@ impl Timeline<'_> {
         if entry.id.is_some() || entry.script.is_some() || entry.traffic.is_some() {
             let reason = "an entry with `id`, `script` or `traffic` happens once";
             reader.forbid("every", Some(every.at), reason, "for load that repeats, use `rates` and `repeat`");
+            return times;
+        }
+        if entry.maintain.is_some() {
+            reader.forbid(
+                "every",
+                Some(every.at),
+                "a round of maintenance happens once",
+                "write an entry for each round",
+            );
             return times;
         }
         let interval = reader.given(every, "every", Reader::positive_duration);
@@ -453,7 +489,8 @@ impl Timeline<'_> {
         // One source above the limit is enough to report it.
         let has_room = self.resolved.traffic.len() as u64 <= limits::TRAFFIC_SOURCES.max;
         let rest_of_run = self.end.map(|end| end.since(time).max(SimDuration::from_nanos(1)));
-        let source = has_room.then(|| traffic::source(reader, file, self.names, self.client, rest_of_run));
+        let client = self.client.in_folder(&self.folder);
+        let source = has_room.then(|| traffic::source(reader, file, self.names, &client, rest_of_run));
         let Some((traffic, target)) = source.flatten() else {
             reader.leave_undefined(&file.value.name.value);
             return;

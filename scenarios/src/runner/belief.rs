@@ -1,12 +1,20 @@
 //! Whether a count of running tasks holds only in the records of the managers, which go on listing the tasks of a dead host.
 use super::condition::{ConditionContext, node, service};
+use super::groups;
 use crate::declared::Reason;
 use crate::words::{Words, words};
-use crate::{Bounds, Expectation, ExpectationSubject, NodeCondition, ServiceCondition, When};
+use crate::{Bounds, Expectation, ExpectationSubject, GroupCount, NodeCondition, ServiceCondition, When};
 
 /// The reason if the real containers would give the other result at this instant. An expectation that counts them too is about
 /// that difference.
 pub(super) fn doubt(expectation: &Expectation, context: &ConditionContext<'_>) -> Option<Reason> {
+    let in_groups: Vec<_> = expectation.group_conditions().collect();
+    if let (ExpectationSubject::Service { name, .. }, [condition]) = (&expectation.subject, &in_groups[..])
+        && condition.count == GroupCount::Running
+    {
+        return groups::gone_but_needed(condition, name, context).map(reason);
+    }
+
     let objects = context.objects;
     // The bounds of each count, with the number that the managers list.
     let mut counts: Vec<(Bounds, u64)> = Vec::new();
@@ -42,5 +50,10 @@ pub(super) fn doubt(expectation: &Expectation, context: &ConditionContext<'_>) -
     let (_, listed) = counts.into_iter().find(|(bounds, listed)| {
         alive < *listed && bounds.contain(*listed) == should_hold && bounds.contain(alive) != should_hold
     })?;
-    Some(Reason::new(words!("untested-belief", count = listed - alive), words!("untested-belief.fix")))
+    Some(reason(listed - alive))
+}
+
+/// So many of the listed tasks have no container.
+fn reason(count: u64) -> Reason {
+    Reason::new(words!("untested-belief", count), words!("untested-belief.fix"))
 }

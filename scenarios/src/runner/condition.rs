@@ -58,6 +58,8 @@ pub(super) struct Changes {
     pub(super) answers: bool,
     /// Requests failed.
     pub(super) traffic: bool,
+    /// A node was added, changed or removed, which can change the groups of nodes.
+    pub(super) groups: bool,
 }
 
 impl Changes {
@@ -210,6 +212,7 @@ fn check_service(
             .without_evidence(reason)
         }
         ServiceCondition::Objective(objective) => objectives::check(objective, expectation, context),
+        ServiceCondition::PerGroup(condition) => super::groups::check(condition, name, context),
         ServiceCondition::Running(bounds) => Check::count(*bounds, RUNNING_TASKS, counts().running),
         ServiceCondition::Completed(bounds) => {
             let (id, entry) = stored();

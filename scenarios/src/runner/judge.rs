@@ -120,6 +120,12 @@ impl Judge {
             } if !self.begun.sources.is_empty() && !self.trackers.is_empty() => {
                 self.begun.stops.push((record.time, *task));
             }
+            Fact::NodeCreated { .. }
+            | Fact::NodeUpdated { .. }
+            | Fact::NodeRole { .. }
+            | Fact::NodeRemoved { .. } => {
+                self.changes.groups = true;
+            }
             Fact::RequestsFailed(_) => self.changes.traffic = true,
             _ => {}
         }
@@ -140,6 +146,7 @@ impl Judge {
                 || tracker.needs_every_instant()
                 || tracker.expectation().counted_containers().is_some()
                 || changes.concern(tracker.subject(), objects)
+                || changes.groups && tracker.expectation().group_conditions().next().is_some()
                 // Faults and commands can destroy data without changing a task.
                 || changes.answers && tracker.expectation().looks_beyond_store()
             {
@@ -202,9 +209,10 @@ impl Judge {
             let (at, because) = (expectation.at.clone(), expectation.because.clone());
             if let Some(Reason { problem, fix }) = tracker.missing_evidence().cloned() {
                 let reason = Reason::new(words!("untested-expectation", reason = problem), fix);
-                gaps.push(reason.about(UntestedKind::Expectation, "", at.line));
+                gaps.push(reason.about(UntestedKind::Expectation, "", at.joined_line()));
             }
             let failed_at = tracker.unmet().map(|unmet| unmet.at);
+            let unmet_group = tracker.unmet_group();
             let held = std::mem::take(&mut tracker.held);
             let (verdict, seen) = tracker.verdict();
             judgements.push(Judgement {
@@ -215,6 +223,7 @@ impl Judge {
                 verdict,
                 failed_at,
                 held,
+                unmet_group,
             });
         }
         gaps.extend(not_reached(&judgements, until));
@@ -237,7 +246,7 @@ impl Judge {
 /// One gap for all expectations that the run has not reached, at the first of them.
 fn not_reached(judgements: &[Judgement], until: SimTime) -> Option<Gap> {
     let mut skipped = judgements.iter().filter(|judgement| judgement.verdict == Verdict::NotReached);
-    let line = skipped.next()?.at.line;
+    let line = skipped.next()?.at.joined_line();
     let problem = words!("untested-not-reached", at = time_as_written(until), count = skipped.count() as u64);
     Some(Reason::new(problem, words!("untested-not-reached.fix")).about(UntestedKind::Expectation, "", line))
 }

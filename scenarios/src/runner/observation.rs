@@ -4,6 +4,7 @@ use reports::locale::Locale;
 use super::text;
 use crate::Bounds;
 use crate::declared::Reason;
+use crate::expect::UnmetGroup;
 use crate::words::{Words, words};
 
 /// The value of a condition, or of all conditions of an expectation together.
@@ -52,12 +53,20 @@ pub(super) struct Observation {
     pub(super) undecided: bool,
     /// The index of the first condition that does not hold, and the value that it saw. Extended conditions come last.
     pub(super) first_unmet: Option<(usize, String)>,
+    pub(super) unmet_group: Option<UnmetGroup>,
 }
 
 impl Observation {
     /// A result that does not come from comparing conditions.
     pub(super) fn new(holds: bool, seen: Words) -> Self {
-        Observation { truth: Truth::of(holds), seen, unmet: Vec::new(), undecided: false, first_unmet: None }
+        Observation {
+            truth: Truth::of(holds),
+            seen,
+            unmet: Vec::new(),
+            undecided: false,
+            first_unmet: None,
+            unmet_group: None,
+        }
     }
 
     /// The subject does not exist, so its conditions count as false.
@@ -89,6 +98,7 @@ pub(super) struct Check {
     mismatch: Option<Words>,
     /// The value alone, if the condition does not hold.
     value: Option<String>,
+    unmet_group: Option<UnmetGroup>,
 }
 
 impl Check {
@@ -114,6 +124,7 @@ impl Check {
             seen: words!("seen-property", name, value),
             mismatch,
             value: unmet_value,
+            unmet_group: None,
         }
     }
 
@@ -152,14 +163,30 @@ impl Check {
             seen: text::amount(Bounds::exactly(count), noun),
             mismatch,
             value,
+            unmet_group: None,
         };
+        check.without_evidence((bounds == Bounds { min: 0, max: u64::MAX }).then(allows_everything))
+    }
+
+    /// Compares a count in each group of nodes. `counts` lists them.
+    pub(super) fn groups(
+        bounds: Bounds,
+        expected: Words,
+        counts: Words,
+        unmet_group: Option<UnmetGroup>,
+    ) -> Self {
+        let mismatch =
+            unmet_group.is_some().then(|| words!("seen-other-groups", expected, counts = counts.clone()));
+        let value = unmet_group.is_some().then(|| counts.say(Locale::ENGLISH));
+        let check =
+            Check { truth: Truth::of(mismatch.is_none()), seen: counts, mismatch, value, unmet_group };
         check.without_evidence((bounds == Bounds { min: 0, max: u64::MAX }).then(allows_everything))
     }
 
     /// The condition does not hold because there is nothing to compare.
     pub(super) fn missing(seen: Words, fix: Words) -> Self {
         let reason = Reason::new(seen.clone(), fix);
-        Check { truth: Truth::False, mismatch: Some(seen.clone()), seen, value: None }
+        Check { truth: Truth::False, mismatch: Some(seen.clone()), seen, value: None, unmet_group: None }
             .without_evidence(Some(reason))
     }
 
@@ -184,12 +211,14 @@ pub(super) fn combine(checks: impl Iterator<Item = Check>) -> Observation {
     let mut seen = Vec::new();
     let mut unmet = Vec::new();
     let mut first_unmet = None;
+    let mut unmet_group = None;
     for (index, check) in checks.enumerate() {
         first_unmet = first_unmet.or(check.value.map(|value| (index, value)));
+        unmet_group = unmet_group.or(check.unmet_group);
         truth = truth.and(check.truth);
         seen.push(check.seen);
         unmet.extend(check.mismatch);
     }
     unmet.dedup();
-    Observation { truth, seen: Words::Joined(", ", seen), unmet, undecided: false, first_unmet }
+    Observation { truth, seen: Words::Joined(", ", seen), unmet, undecided: false, first_unmet, unmet_group }
 }

@@ -118,6 +118,13 @@ fn service_condition(condition: &ServiceCondition) -> Words {
         ServiceCondition::Pending(bounds) => keyed("pending", range(*bounds)),
         ServiceCondition::Tasks(bounds) => keyed("tasks", range(*bounds)),
         ServiceCondition::Alive(bounds) => keyed("alive", range(*bounds)),
+        ServiceCondition::PerGroup(group) => {
+            words!(
+                "expect-per",
+                condition = keyed(condition.key(), range(group.bounds)),
+                per = group.per.to_string()
+            )
+        }
         ServiceCondition::Data(condition) => keyed("data", any_state(condition, DataCondition::word)),
         ServiceCondition::Objective(objective) => keyed(objective.key(), objective_range(objective)),
         ServiceCondition::Update(state) => keyed("update", any_state(state, update)),

@@ -8,7 +8,7 @@ use super::observation::{Observation, Truth};
 use super::progress::Unmet;
 use super::{belief, coverage, support};
 use crate::declared::Reason;
-use crate::expect::Verdict;
+use crate::expect::{UnmetGroup, Verdict};
 use crate::words::{Words, words};
 use crate::{Expectation, ExpectationSubject, Periods, When};
 
@@ -250,6 +250,16 @@ impl Tracker {
     pub(super) fn unmet(&self) -> Option<Unmet> {
         let sample = self.last.as_ref().filter(|_| matches!(self.decided, Some((Verdict::Failed, _))))?;
         Some(Unmet { at: sample.time, condition: sample.observation.first_unmet.clone() })
+    }
+
+    /// The first group of nodes for which it has failed, if it has.
+    pub(super) fn unmet_group(&self) -> Option<UnmetGroup> {
+        self.last
+            .as_ref()
+            .filter(|_| matches!(self.decided, Some((Verdict::Failed, _))))?
+            .observation
+            .unmet_group
+            .clone()
     }
 
     fn seen(&self) -> Words {

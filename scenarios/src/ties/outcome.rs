@@ -328,7 +328,7 @@ fn clause(aspect: &Aspect, first: &State, second: &State, other: &RunOutcome) ->
                 Verdict::Failed => "tie-fails",
                 Verdict::NotReached => "tie-not-reached",
             };
-            words!(key, line = other.judgements[*index].at.line.to_string())
+            words!(key, line = other.judgements[*index].at.line_label())
         }
         (Aspect::Downtime(service), State::Millis(first), State::Millis(second)) => {
             times("without-downtime", service, [*first, *second])

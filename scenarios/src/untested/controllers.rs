@@ -13,13 +13,13 @@ pub(crate) fn gaps(controllers: &[DeclaredController], logs: &[ControllerLog]) -
         let Some(log) = logs.iter().find(|log| log.name == name) else {
             let reason =
                 Reason::new(words!("untested-controller", name), words!("untested-controller.fix", name));
-            gaps.push(reason.about(UntestedKind::Controller, name, controller.at.line));
+            gaps.push(reason.about(UntestedKind::Controller, name, controller.at.joined_line()));
             continue;
         };
         if let Some(code) = code_of_constant_failure(log) {
             let problem = words!("untested-controller-fails", name, code = code.to_string());
             let reason = Reason::new(problem, words!("untested-controller-fails.fix"));
-            gaps.push(reason.about(UntestedKind::Controller, name, controller.at.line));
+            gaps.push(reason.about(UntestedKind::Controller, name, controller.at.joined_line()));
         }
         for interrupt in &controller.interrupts {
             if interrupt.expects_effect && !has_hit(interrupt, log) {

@@ -30,7 +30,7 @@ const STACK_KEYS: [&str; 11] = [
 const SCENARIO_KEYS: [&str; 2] = ["input", "environment"];
 const API_KEYS: [&str; 7] = ["Env", "Args", "Command", "Labels", "Test", "Options", "Data"];
 /// Keys by which a file is recognized.
-const OF_SCENARIOS: [&str; 5] = ["cluster", "timeline", "expect", "images", "goal"];
+const OF_SCENARIOS: [&str; 6] = ["cluster", "timeline", "expect", "extends", "images", "goal"];
 const OF_STACKS: [&str; 9] =
     ["services", "version", "name", "image", "networks", "volumes", "secrets", "configs", "seed"];
 

@@ -200,6 +200,12 @@ impl ObjectIndex {
         self.containers.on_host(host)
     }
 
+    /// The host of each container of a service whose process really runs.
+    #[doc(hidden)]
+    pub fn hosts_of_containers(&self, service: ServiceId) -> impl Iterator<Item = HostId> {
+        self.containers.hosts_of_service(service)
+    }
+
     /// The host on which the container of a task really runs, if it does.
     #[must_use]
     pub fn host_of_container(&self, task: TaskId) -> Option<HostId> {

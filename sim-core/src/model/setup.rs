@@ -12,6 +12,7 @@ mod image;
 mod image_logs;
 mod initial;
 pub mod kubernetes;
+pub mod maintenance;
 mod memory;
 mod needs;
 mod networking;

@@ -49,10 +49,10 @@ pub(crate) fn run(arguments: &SurviveArguments) -> Result<ExitStatus, CliError> 
         _ => Destination::Anywhere,
     };
     let source = input.to_scenario(&StackOptions::to(destination))?;
-    let text = source.text()?;
     let (setting, ties) = (ties.setting(), ties.rule());
     let options = ScenarioOptions { sets: setting.into_iter().collect(), ..ScenarioOptions::default() };
     let scenario = source.parse(&options)?;
+    let text = scenario.flat_text().map_or_else(|| source.text(), Ok)?;
     if *zones && (source.has_assumed_labels || scenarios::zones::hosts(&scenario.setup).len() < 2) {
         let problem = format!("all hosts of {first_file} are in one zone");
         return Err(CliError::refused(

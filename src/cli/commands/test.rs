@@ -1,13 +1,12 @@
 //! `swarm-sim test`: runs many scenarios and checks their expectations.
+use std::ops::Range;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use indicatif::ProgressBar;
 use rayon::iter::{IndexedParallelIterator, IntoParallelRefIterator, ParallelIterator};
+use reports::analysis::untested::UntestedKind;
 use reports::analysis::verdict_notes::VerdictNotes;
-use reports::formats::untested::{UNTESTED_MAX, untested_lines};
-use reports::locale::Locale;
-use reports::wording::lasting::unexpected_sentence;
 use reports::{Text, Tone, counted};
 use scenarios::runner::{self, RunOptions};
 use scenarios::ties::{Scope, TieCheck};
@@ -16,18 +15,21 @@ use sim_core::kernel::SortedMap;
 use sim_core::model::setup::Ties;
 
 use super::{check_duration, simulate};
-use crate::arguments::{RunPurpose, TestArguments};
+use crate::arguments::{RunPurpose, TestArguments, TestFormat};
 use crate::controllers::Programs;
 use crate::failure::CliError;
-use crate::files::{self, Transaction};
+use crate::files::{self, STANDARD_LABEL, Transaction};
 use crate::progress::{self, VirtualTime};
 use crate::source::{Loader, ScenarioSource, StackOptions, names, scenarios_in};
 use crate::{ExitStatus, output, parallel, ties};
 
 mod causes;
+mod formats;
 mod hashes;
+mod results;
 
 use hashes::{Pins, pins_beside};
+use results::{Problem, ProblemKind, RunResult, ScenarioResults};
 use sweeps::untested::UntestedRuns;
 
 /// A planned run.
@@ -40,44 +42,14 @@ struct Job {
     label: String,
     /// The folder with the pinned hashes of the run.
     folder: Option<PathBuf>,
-    /// The arguments of `swarm-sim run` for its scenario, if this run is to find out what ties decide.
-    checks_ties: Option<String>,
+    /// The command that runs its scenario, without a seed.
+    command: Arc<str>,
+    /// True if this run is to find out what ties decide.
+    checks_ties: bool,
     /// True if a failed expectation gets its cause, which takes a second run.
     explains_failures: bool,
     /// True if the scenario only deploys a stack file.
     is_first_deployment: bool,
-}
-
-/// The result of a run.
-struct Finished {
-    /// False if an expectation or an invariant has failed.
-    holds: bool,
-    has_other_hash: bool,
-    notes: VerdictNotes,
-    /// The lines about what has failed.
-    failures: Text,
-    /// The lines about its hash and its ties.
-    remarks: Text,
-    trace_hash: Option<u64>,
-}
-
-impl Finished {
-    fn passed(&self) -> bool {
-        self.holds && !self.has_other_hash && !self.notes.fails()
-    }
-
-    /// The lines that report the run.
-    fn text(&self, job: &Job) -> Text {
-        let mut text = heading(job, self.passed());
-        text.append(self.failures.clone());
-        text.append(untested_lines(&self.notes.untested, UNTESTED_MAX, Locale::ENGLISH));
-        if let Some(sentence) = unexpected_sentence(&self.notes.unexpected, Locale::ENGLISH) {
-            text.push(Tone::Fault, format!("  {sentence}"));
-            text.end_line();
-        }
-        text.append(self.remarks.clone());
-        text
-    }
 }
 
 pub(crate) fn run(arguments: &TestArguments) -> Result<ExitStatus, CliError> {
@@ -88,22 +60,38 @@ pub(crate) fn run(arguments: &TestArguments) -> Result<ExitStatus, CliError> {
             pins.insert(folder.clone(), pins_beside(folder)?);
         }
     }
+
     let mut finished = run_all(&jobs, arguments, &pins);
     if let Some(defect) = finished.iter().find_map(|run| run.notes.controller_defect()) {
         return Err(defect.into());
     }
-    explain_first_failures(&jobs, &mut finished, arguments, &pins);
     keep_common_untested(&jobs, &mut finished);
-    for (job, run) in jobs.iter().zip(&finished) {
-        output::print(&run.text(job))?;
+    explain_failures(&jobs, &mut finished, arguments, &pins);
+
+    let mut all = Vec::new();
+    for range in ranges_of_scenarios(&jobs) {
+        let Job { scenario, label, command, .. } = &jobs[range.start];
+        all.push(ScenarioResults { scenario, file: label, command, runs: &finished[range] });
+    }
+    match arguments.format {
+        TestFormat::Text => print_text(&all, &jobs, arguments)?,
+        TestFormat::Json => output::print_plain(&format!("{:#}\n", formats::json(&all)))?,
+        TestFormat::Junit => output::stream(|out| formats::junit(&all, out))?,
     }
     if arguments.update {
         update(&jobs, &finished)?;
     }
+    Ok(if finished.iter().all(RunResult::passed) { ExitStatus::Passed } else { ExitStatus::Failed })
+}
 
-    let failed = finished.iter().filter(|run| !run.passed()).count();
+fn print_text(all: &[ScenarioResults<'_>], jobs: &[Job], arguments: &TestArguments) -> Result<(), CliError> {
+    for results in all {
+        output::print(&formats::text(results))?;
+    }
+
+    let runs = || all.iter().flat_map(|results| results.runs);
     let gates = arguments.verdict.gates(RunPurpose::Test);
-    let untested = finished.iter().filter(|run| !run.notes.untested.is_empty()).count() as u64;
+    let untested = runs().filter(|run| !run.notes.untested.is_empty()).count() as u64;
     if untested > 0 {
         let advice = if gates.untested {
             " Correct it, or add `allow_no_effect: true` to an entry that is meant so."
@@ -112,7 +100,7 @@ pub(crate) fn run(arguments: &TestArguments) -> Result<ExitStatus, CliError> {
         };
         output::print_plain(&format!("Something was not tested in {}.{advice}\n", counted(untested, "run")))?;
     }
-    let harmed = finished.iter().filter(|run| !run.notes.unexpected.is_empty()).count() as u64;
+    let harmed = runs().filter(|run| !run.notes.unexpected.is_empty()).count() as u64;
     if harmed > 0 {
         let advice = if gates.harm { " Prevent it, or add an expectation that describes it." } else { "" };
         let runs = counted(harmed, "run");
@@ -123,8 +111,19 @@ pub(crate) fn run(arguments: &TestArguments) -> Result<ExitStatus, CliError> {
             "No fault was tried on a stack file. `swarm-sim audit` finds what can break it.\n",
         )?;
     }
-    output::print(&summary(finished.len(), failed))?;
-    Ok(if failed == 0 { ExitStatus::Passed } else { ExitStatus::Failed })
+
+    let (count, failed) = formats::totals(all);
+    output::print(&summary(count, failed))
+}
+
+/// The indices of the jobs of each scenario.
+fn ranges_of_scenarios(jobs: &[Job]) -> Vec<Range<usize>> {
+    let mut ranges: Vec<Range<usize>> = Vec::new();
+    for of_scenario in jobs.chunk_by(|job, next| Arc::ptr_eq(&job.scenario, &next.scenario)) {
+        let start = ranges.last().map_or(0, |range| range.end);
+        ranges.push(start..start + of_scenario.len());
+    }
+    ranges
 }
 
 /// All requested runs. If one of the files has an error, there are none.
@@ -162,14 +161,7 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
                 continue;
             }
         };
-        let run_argument = if source.file.is_some() { &source.label } else { &scenario.name };
-        let mut words = vec![output::quoted(run_argument)];
-        if source.is_stack {
-            let flags = arguments.stacks.reading_flags();
-            words.extend(flags.iter().map(output::quoted));
-            let nodes = arguments.stacks.nodes.values();
-            words.extend(nodes.iter().map(|(name, value)| format!("--{name} {value}")));
-        }
+        let command: Arc<str> = run_command(source, &scenario, arguments).into();
         for &seed in &seeds {
             let checks_ties =
                 seed.is_some() && seed == last_seed && scenario.setup.settings.ties == Ties::ById;
@@ -178,7 +170,8 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
                 seed,
                 label: source.label.clone(),
                 folder: folder.clone(),
-                checks_ties: checks_ties.then(|| words.join(" ")),
+                command: Arc::clone(&command),
+                checks_ties,
                 explains_failures: seeds.len() == 1,
                 is_first_deployment: source.is_first_deployment(),
             });
@@ -192,6 +185,28 @@ fn jobs(arguments: &TestArguments) -> Result<Vec<Job>, CliError> {
     }
     programs.check_used(jobs.iter().map(|job| &*job.scenario))?;
     Ok(jobs)
+}
+
+/// The command that runs a scenario as this test does, but for the seed.
+fn run_command(source: &ScenarioSource, scenario: &Scenario, arguments: &TestArguments) -> String {
+    let named = match &source.file {
+        Some(_) => &source.label,
+        None if source.label == STANDARD_LABEL => "-",
+        None => &scenario.name,
+    };
+    let mut words = vec!["swarm-sim run".to_owned(), output::quoted(named)];
+    if source.is_stack {
+        words.extend(arguments.stacks.reading_flags().iter().map(output::quoted));
+        words.extend(arguments.stacks.nodes.values().iter().map(|(name, value)| format!("--{name} {value}")));
+    }
+    words.extend(arguments.ties.setting().map(|(_, rule)| format!("--ties {rule}")));
+    words.extend(arguments.check.then(|| "--check".to_owned()));
+    for (name, line) in &arguments.controllers.controllers {
+        if scenario.controllers.iter().any(|controller| controller.name == *name) {
+            words.push(format!("--controller {}", output::quoted_word(format!("{name}={line}").into())));
+        }
+    }
+    words.join(" ")
 }
 
 /// The scenarios of all arguments. The options for stack files apply to each stack among them.
@@ -230,7 +245,7 @@ fn with_seed(scenario: &Scenario, seed: Option<u64>) -> Scenario {
 }
 
 /// Executes all runs in parallel. The results are in the order of the jobs.
-fn run_all(jobs: &[Job], arguments: &TestArguments, pins: &SortedMap<PathBuf, Pins>) -> Vec<Finished> {
+fn run_all(jobs: &[Job], arguments: &TestArguments, pins: &SortedMap<PathBuf, Pins>) -> Vec<RunResult> {
     let bar = progress::bar(jobs.len() as u64, "{bar:30} {pos} of {len} runs, {elapsed} {msg}");
     let run = |job: &Job| {
         let finished = run_one(job, arguments, pins, &bar);
@@ -240,28 +255,28 @@ fn run_all(jobs: &[Job], arguments: &TestArguments, pins: &SortedMap<PathBuf, Pi
     parallel::run(arguments.jobs, &bar, || jobs.par_iter().with_max_len(1).map(run).collect())
 }
 
-/// Of the many seeds of a scenario, the first that fails is run again to get its cause.
-fn explain_first_failures(
+/// Of the seeds of a scenario that fail alike, the first is run again to get its cause.
+fn explain_failures(
     jobs: &[Job],
-    finished: &mut [Finished],
+    finished: &mut [RunResult],
     arguments: &TestArguments,
     pins: &SortedMap<PathBuf, Pins>,
 ) {
-    let mut first = Vec::<usize>::new();
-    for (index, job) in jobs.iter().enumerate() {
-        let is_known = first.last().is_some_and(|last| Arc::ptr_eq(&jobs[*last].scenario, &job.scenario));
-        if finished[index].trace_hash.is_some()
-            && !finished[index].holds
-            && !job.explains_failures
-            && !is_known
-        {
-            first.push(index);
+    let mut first = Vec::new();
+    for range in ranges_of_scenarios(jobs) {
+        for group in results::groups(&finished[range.clone()]) {
+            let index = range.start + group[0];
+            let has_cause =
+                finished[index].problems.iter().any(|problem| problem.kind == ProblemKind::Expectation);
+            first.extend((has_cause && !jobs[index].explains_failures).then_some(index));
         }
     }
-    let again: Vec<Job> =
-        first.iter().map(|index| Job { explains_failures: true, ..jobs[*index].clone() }).collect();
+
+    let with_cause =
+        |index: &usize| Job { explains_failures: true, checks_ties: false, ..jobs[*index].clone() };
+    let again: Vec<Job> = first.iter().map(with_cause).collect();
     for (index, explained) in first.into_iter().zip(run_all(&again, arguments, pins)) {
-        finished[index] = explained;
+        finished[index].failures = explained.failures;
     }
 }
 
@@ -270,18 +285,14 @@ fn run_one(
     arguments: &TestArguments,
     pins: &SortedMap<PathBuf, Pins>,
     bar: &ProgressBar,
-) -> Finished {
+) -> RunResult {
     let scenario = &with_seed(&job.scenario, job.seed);
     let TestArguments { check, .. } = *arguments;
     let options = RunOptions { check, ..RunOptions::default() };
     let Ok(outcome) =
         simulate(scenario, &job.label, || runner::run(scenario, options, &mut VirtualTime(bar)))
     else {
-        let mut failures = Text::new();
-        failures.push(Tone::Bad, "  internal error: an assertion in the simulator failed");
-        failures.end_line();
-        let (notes, remarks) = (VerdictNotes::default(), Text::new());
-        return Finished { holds: false, has_other_hash: false, notes, failures, remarks, trace_hash: None };
+        return broken_run(scenario.seed);
     };
     let trace_hash = outcome.simulation.trace_hash();
     let pins = job.folder.as_ref().and_then(|folder| pins.get(folder));
@@ -297,60 +308,71 @@ fn run_one(
         failures = causes::failures(scenario, &job.label, &outcome, job.explains_failures);
     }
 
-    let mut text = Text::new();
+    let mut problems = causes::problems(&outcome);
+    let mut hash_remarks = Text::new();
     if let Some(pinned) = moved {
-        text.push(
-            Tone::Bad,
-            format!("  the trace hash is {trace_hash:016x}, but {:016x} is pinned", pinned.hash),
-        );
-        text.end_line();
+        let message = format!("the trace hash is {trace_hash:016x}, but {:016x} is pinned", pinned.hash);
+        hash_remarks.push(Tone::Bad, format!("  {message}"));
+        hash_remarks.end_line();
         if let Some(hint) = pinned.version_hint() {
-            text.plain(format!("  {hint}"));
-            text.end_line();
+            hash_remarks.plain(format!("  {hint}"));
+            hash_remarks.end_line();
         }
+        problems.push(Problem::of_run(ProblemKind::Hash, "", message));
     }
-    if let Some(file) = &job.checks_ties {
+
+    let mut tie_remarks = Text::new();
+    if job.checks_ties {
         let effects = ties::run_draws(TieCheck::new(scenario, &outcome, Scope::Expectations));
-        let line = effects.line(&format!("swarm-sim run {file}"));
+        let line = effects.line(&job.command);
         if !line.is_empty() {
-            text.plain("  ");
-            text.append(line);
+            tie_remarks.plain("  ");
+            tie_remarks.append(line);
         }
     }
-    let has_other_hash = moved.is_some();
-    Finished {
-        holds: outcome.passed(),
-        has_other_hash,
+    RunResult {
+        seed: scenario.seed,
+        problems,
         notes,
         failures,
-        remarks: text,
+        hash_remarks,
+        tie_remarks,
         trace_hash: Some(trace_hash),
     }
 }
 
-/// Over many seeds, something is tested if any run of its scenario has tested it.
-fn keep_common_untested(jobs: &[Job], finished: &mut [Finished]) {
-    let mut rest = finished;
-    for of_scenario in jobs.chunk_by(|job, next| Arc::ptr_eq(&job.scenario, &next.scenario)) {
-        let runs = rest.split_off_mut(..of_scenario.len()).expect("each job has a result");
-        let mut all = UntestedRuns::default();
-        runs.iter().for_each(|run| all.append(UntestedRuns::of_run(run.notes.untested.clone())));
-        for run in runs {
-            run.notes.untested.retain(|entry| all.is_in_every_run(entry));
-        }
+/// The result of a run in which the simulator itself has failed.
+fn broken_run(seed: u64) -> RunResult {
+    let message = "internal error: an assertion in the simulator failed";
+    let mut failures = Text::new();
+    failures.push(Tone::Bad, format!("  {message}"));
+    failures.end_line();
+
+    let problems = vec![Problem::of_run(ProblemKind::Internal, "", message.to_owned())];
+    let (hash_remarks, tie_remarks) = (Text::new(), Text::new());
+    RunResult {
+        seed,
+        problems,
+        notes: VerdictNotes::default(),
+        failures,
+        hash_remarks,
+        tie_remarks,
+        trace_hash: None,
     }
 }
 
-fn heading(job: &Job, passed: bool) -> Text {
-    let mut text = Text::new();
-    match passed {
-        true => text.push(Tone::Good, "PASS"),
-        false => text.push(Tone::Bad, "FAIL"),
+/// Over many seeds, something is tested if any run of its scenario has tested it. But a round of maintenance has to finish in each.
+fn keep_common_untested(jobs: &[Job], finished: &mut [RunResult]) {
+    for range in ranges_of_scenarios(jobs) {
+        let runs = &mut finished[range];
+        let mut all = UntestedRuns::default();
+        runs.iter().for_each(|run| all.append(UntestedRuns::of_run(run.notes.untested.clone())));
+        for run in runs {
+            run.notes
+                .untested
+                .retain(|entry| entry.kind == UntestedKind::Maintenance || all.is_in_every_run(entry));
+        }
     }
-    text.plain(format!(" {}", job.scenario.name));
-    text.push(Tone::Faint, format!(" (seed {})", job.seed.unwrap_or(job.scenario.seed)));
-    text.end_line();
-    text
 }
 
 fn summary(runs: usize, failed: usize) -> Text {
@@ -364,7 +386,7 @@ fn summary(runs: usize, failed: usize) -> Text {
 }
 
 /// Pins the hashes of all runs that passed.
-fn update(jobs: &[Job], finished: &[Finished]) -> Result<(), CliError> {
+fn update(jobs: &[Job], finished: &[RunResult]) -> Result<(), CliError> {
     // Two spellings of one folder share their file, and all commands lock folders in this order.
     let mut passed: SortedMap<PathBuf, Vec<_>> = SortedMap::new();
     for (job, run) in jobs.iter().zip(finished) {

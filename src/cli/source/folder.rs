@@ -1,12 +1,14 @@
 //! Finds the scenarios in a folder.
 use std::path::{Path, PathBuf};
 
+use scenarios::extends::base_of;
 use scenarios::keys;
+use sim_core::kernel::SortedSet;
 
-use super::Input;
 use super::input::{Contents, recognize};
+use super::{Input, ScenarioSource};
 use crate::failure::CliError;
-use crate::files::entries;
+use crate::files::{canonical, entries};
 
 /// The scenarios of a folder.
 #[derive(Default)]
@@ -36,6 +38,7 @@ pub(crate) fn scenarios_in(folder: &Path) -> Result<Found, CliError> {
             Some(_) | None => found.skipped.push(path),
         }
     }
+    remove_bases(&mut found.inputs);
     if found.inputs.is_empty() {
         let problem = format!("there are no scenarios in {}", folder.display());
         let help = "scenario files end in .yaml, .yml or .json; to test a stack file, name it directly";
@@ -60,10 +63,33 @@ fn collect_files(folder: &Path, files: &mut Vec<PathBuf>) -> Result<(), CliError
     Ok(())
 }
 
-/// True for YAML without the key `cluster`.
+/// Removes the files that are only there to be extended: those that have neither a name nor a base of their own.
+fn remove_bases(inputs: &mut Vec<Input>) {
+    let mut bases = SortedSet::new();
+    for (source, file) in inputs.iter().filter_map(scenario_file) {
+        bases.extend(base_of(&source.bytes).map(|base| canonical(&file.with_file_name(base))));
+    }
+
+    let is_mere_base = |(source, file): (&ScenarioSource, &Path)| {
+        bases.contains(&canonical(file)) && lacks_keys(source, &["name", "extends"])
+    };
+    inputs.retain(|input| bases.is_empty() || !scenario_file(input).is_some_and(is_mere_base));
+}
+
+fn scenario_file(input: &Input) -> Option<(&ScenarioSource, &Path)> {
+    let Input::Scenario(source) = input else { return None };
+    Some((source, source.file.as_deref()?))
+}
+
+/// True for YAML that neither has a cluster nor inherits one.
 fn lacks_cluster(input: &Input) -> bool {
     let Input::Scenario(source) = input else { return false };
-    keys(&source.bytes).is_some_and(|keys| keys.iter().all(|key| key != "cluster"))
+    lacks_keys(source, &["cluster", "extends"])
+}
+
+/// True for YAML that has none of these keys.
+fn lacks_keys(source: &ScenarioSource, wanted: &[&str]) -> bool {
+    keys(&source.bytes).is_some_and(|keys| keys.iter().all(|key| !wanted.contains(&key.as_str())))
 }
 
 /// True for the extensions of YAML and JSON, in upper or lower case, unless the name is that of a Compose file.

@@ -179,6 +179,8 @@ fn read_images(path: &str) -> Result<ImagesFile, CliError> {
     let name = label(path);
     let bytes = read_input(path, &limits::SCENARIO_FILE)?;
     let text = scenarios::text_of(&bytes, name)?;
+    let folder = std::path::absolute(Path::new(path).with_file_name(".")).unwrap_or_default();
+    let text = scenarios::extends::flat_text(&text, name, &client_in(&folder))?.unwrap_or(text);
     // A file that is not YAML has no keys, and the parser explains its mistake.
     if scenarios::keys(text.as_bytes()).is_some_and(|keys| keys.iter().all(|key| key != "images")) {
         let help = "write them below `images:`, as in scenario files";

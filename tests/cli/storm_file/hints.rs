@@ -79,7 +79,7 @@ fn the_environment_sets_seed_runs_and_time() {
     assert_ne!(with_seed("1", "1"), with_seed("2", "1"));
     assert!(storm("1", &[("SWARM_SIM_TIME", "1ms")]).contains("single faults"));
     expect![[r#"
-        error: SWARM_SIM_TIME is `10`, but it takes a duration such as 90s or 10m
+        error: SWARM_SIM_TIME is `10`, but it takes a duration above zero and below a century, such as 90s or 10m
         help: correct the variable, or unset it
         exit 2"#]]
     .assert_eq(&storm("1", &[("SWARM_SIM_TIME", "10")]));

@@ -15,7 +15,7 @@ use crate::search::{Experiment, Subject, search};
 use crate::trial::{Relevance, Step, Trial, TrialRun};
 
 /// The most further seeds with which a fix is confirmed.
-const SEEDS_MAX: usize = 7;
+pub(crate) const SEEDS_MAX: usize = 7;
 /// One in so many runs of the budget is kept for further seeds.
 const RESERVED_ONE_IN: usize = 3;
 /// The most changes that are confirmed for one goal before it is given up.

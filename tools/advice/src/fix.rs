@@ -101,7 +101,7 @@ fn removal(text: String, place: Option<Place>) -> Edit {
 }
 
 /// Sets a value below a table: on the line of its key, or else of the table.
-fn key_of(table: SourceValue<'_>, path: &str, value: &str) -> Edit {
+pub(crate) fn key_of(table: SourceValue<'_>, path: &str, value: &str) -> Edit {
     keys(format!("{path}: {value}"), Some(table.place_for(table.get(path))))
 }
 

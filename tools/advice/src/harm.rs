@@ -33,6 +33,8 @@ pub struct RunHarm {
     pub(crate) failing: SortedSet<String>,
     /// The services that at the end have found no node for a replica which a fault has taken.
     pub(crate) without_node: SortedSet<String>,
+    /// How long each round of maintenance has taken. None if it has not finished.
+    pub(crate) round_lengths: Vec<Option<SimDuration>>,
 }
 
 impl RunHarm {
@@ -44,6 +46,8 @@ impl RunHarm {
         let roles = Roles::of(recording, run.view);
 
         let mut harm = RunHarm::default();
+        let rounds = scenarios::maintenance::rounds(run.view.setup());
+        harm.round_lengths = rounds.map(|(round, played)| Some(played.ended?.since(round.at))).collect();
         harm.add_impact(recording, &roles);
         harm.add_unfinished_updates(recording);
         for setback in Setback::all(recording, &roles) {
@@ -67,7 +71,7 @@ impl RunHarm {
             }
         }
         for judgement in outcome.judgements.iter().filter(|judgement| judgement.verdict == Verdict::Failed) {
-            harm.add(HarmMeasure::Expectation(judgement.at.line), "", recording.ended, 1);
+            harm.add(HarmMeasure::Expectation(judgement.at.joined_line()), "", recording.ended, 1);
         }
         harm
     }

@@ -25,6 +25,14 @@ pub(crate) struct RunPair<'a> {
     pub(crate) after: &'a RunHarm,
 }
 
+impl RunPair<'_> {
+    /// True if a round of maintenance finishes only without the change.
+    fn stalls_a_round(self) -> bool {
+        let mut lengths = self.before.round_lengths.iter().zip(&self.after.round_lengths);
+        lengths.any(|(before, after)| before.is_some() && after.is_none())
+    }
+}
+
 /// What a change has achieved for a goal, with the seed of the run.
 pub(crate) struct Effect {
     /// The index of the worst aim that it helps against.
@@ -41,7 +49,8 @@ impl Effect {
         // Users who wait for each response send fewer requests if those are held back, so that fewer fail.
         let answers_less = runs.after.answered + noise(HarmMeasure::Requests, runs.before.answered / 10)
             < runs.before.answered;
-        if runs.after.harms_more_data_than(runs.before) {
+        // A round of maintenance that stops early would spare the remaining hosts.
+        if runs.after.harms_more_data_than(runs.before) || runs.stalls_a_round() {
             return None;
         }
 
@@ -102,7 +111,7 @@ impl Effect {
 /// True if a change saves at least a quarter in the worst of several runs. A change can move tasks or timers, so
 /// that one fault happens to miss them.
 pub(crate) fn holds_with_seeds(goal: &Goal, effect: &Effect, seeds: &[RunPair<'_>]) -> bool {
-    if seeds.iter().any(|runs| runs.after.harms_more_data_than(runs.before)) {
+    if seeds.iter().any(|runs| runs.after.harms_more_data_than(runs.before) || runs.stalls_a_round()) {
         return false;
     }
 
@@ -173,7 +182,7 @@ fn holds_in_whole_run(aim: &Aim, saved: u64, runs: RunPair<'_>) -> bool {
 
 /// By how much an amount can differ between two runs by chance.
 #[expect(clippy::wildcard_enum_match_arm, reason = "other times vary alike, and other counts not at all")]
-fn noise(measure: HarmMeasure, amount: u64) -> u64 {
+pub(crate) fn noise(measure: HarmMeasure, amount: u64) -> u64 {
     match measure {
         // Two standard deviations of the difference of two counts, and a few requests that a restart can meet.
         HarmMeasure::Requests => 2 * (2 * amount).isqrt() + amount / 10 + 2,

@@ -18,6 +18,7 @@ mod judge;
 pub mod remedies;
 pub mod repairs;
 pub mod rules;
+mod safe_pause;
 pub mod safety;
 pub mod search;
 mod setbacks;

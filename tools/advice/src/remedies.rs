@@ -14,6 +14,7 @@ use sim_core::metrics::counterfactual::Counterfactual;
 use crate::candidates::Candidates;
 use crate::experiments::{Experiments, Runner};
 use crate::harm::RunHarm;
+use crate::safe_pause::PauseSearch;
 use crate::safety::{DataRisk, Situation, withheld};
 use crate::setbacks::{cases, manual_fixes};
 
@@ -37,10 +38,14 @@ pub fn remedies(scenario: &Scenario, outcome: &RunOutcome, runner: Runner<'_>) -
     let goals =
         if runs_left == 0 || is_long_run(&scenario.setup) { Vec::new() } else { goals(scenario, outcome) };
     if !goals.is_empty() {
+        let first = RunHarm::of(outcome);
+        let mut pauses = PauseSearch { scenario, first: &first, work, runner: &mut *runner, runs_left };
+        remedies.extend(pauses.fixes(&goals).into_iter().map(Remedy::Tried));
+
         let wanted = (Share::QuickFixes.runs(work) as usize).max(RUNS_PER_GOAL * goals.len());
-        let runs_left = runs_left.min(wanted);
+        let runs_left = pauses.runs_left.min(wanted);
         let candidates = Candidates::new(scenario, outcome, &goals, &cases);
-        let experiments = Experiments::new(&candidates, runner, RunHarm::of(outcome), work, runs_left);
+        let experiments = Experiments::new(&candidates, runner, first, work, runs_left);
         remedies.extend(experiments.fixes(&goals).into_iter().map(Remedy::Tried));
     }
     remedies

@@ -3,6 +3,7 @@ mod image_keys;
 
 use reports::analysis::fix::{FixAction, FixStep};
 use scenarios::Scenario;
+use scenarios::maintenance::has_rounds;
 use scenarios::runner::further::{Purpose, variant};
 use scenarios::runner::progress::WithoutRepetitions;
 use sim_core::kernel::SimDuration;
@@ -133,8 +134,10 @@ impl TrialRun<'_> {
     #[must_use]
     pub fn run(self) -> Option<RunHarm> {
         let mut scenario = variant(self.scenario, self.seed_number);
+        // The steps of maintenance wait for each other.
+        let may_shift = !has_rounds(&scenario.setup);
         for entry in &mut scenario.setup.timeline {
-            if matches!(entry.stimulus, Stimulus::Fault(_) | Stimulus::Healing { .. }) {
+            if may_shift && matches!(entry.stimulus, Stimulus::Fault(_) | Stimulus::Healing { .. }) {
                 entry.at += FAULT_SHIFT.times(self.seed_number);
             }
         }

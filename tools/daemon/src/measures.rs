@@ -26,6 +26,7 @@ pub(crate) fn answer(state: &SessionState<Stubs>, request: &Request) -> Result<R
         "/series" => series(state, request)?,
         "/recent-requests" => recent_requests(state.cluster(), request)?.to_string(),
         "/recent-load" => recent_load(state.cluster(), request)?.to_string(),
+        "/tasks-per" => tasks_per(state.cluster(), request)?.to_string(),
         _ => return Err(Response::no_such_route()),
     };
     Ok(Response::json_text(200, body))
@@ -63,6 +64,18 @@ fn recent_load(cluster: &Cluster, request: &Request) -> Result<Value, Response> 
     Ok(
         json!({ "queue_length": load.queue_length.to_f64(), "utilization": load.utilization.map(Ratio::to_f64) }),
     )
+}
+
+fn tasks_per(cluster: &Cluster, request: &Request) -> Result<Value, Response> {
+    let name = request.parameter("name").unwrap_or_default();
+    cluster.try_service(name).map_err(|error| Response::error(404, &error.to_string()))?;
+    let groups = cluster.tasks_per(name, request.parameter("per").unwrap_or_default());
+
+    let mut answer = json!({});
+    for (group, tasks) in groups.map_err(|error| Response::error(400, &error.to_string()))? {
+        answer[group] = json!({ "hosts": tasks.hosts, "running": tasks.running, "alive": tasks.alive });
+    }
+    Ok(answer)
 }
 
 /// The traffic source in the parameter `name`.

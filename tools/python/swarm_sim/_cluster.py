@@ -155,6 +155,13 @@ class Cluster:
         """
         return dict(self.get(_measures("recent-load", name=name, span=span)))
 
+    def tasks_per(self, service: str, per: str) -> dict[str, dict[str, Any]]:
+        """The tasks of a service in each group of nodes: `tasks_per("web", "zone")["az1"]["alive"]`.
+
+        `per` is `node`, `zone` or `node.labels.KEY`. Each group has `hosts`, `running` and `alive`.
+        """
+        return dict(self.get(_measures("tasks-per", name=service, per=per)))
+
     def metrics(self) -> list[dict[str, Any]]:
         """All metrics so far, each with `name`, `labels`, `value` and `history`."""
         return list(self.get(_measures("metrics"))["metrics"])

@@ -115,5 +115,7 @@ def test_the_schema_refuses_every_example_of_a_wrong_key_or_type(schema: dict[st
         "cut-of-one-side",
         "empty-interval",
         "fault-keys",
+        # A base needs no name, and nothing in a file says that it is one.
+        "missing-name",
         "traffic-keys",
     }

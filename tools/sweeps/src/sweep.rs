@@ -256,8 +256,16 @@ impl Sweep {
     /// The cells with their values as they were typed, and masked. Results can have either.
     pub(crate) fn spellings_of_cells(&self) -> [Vec<Vec<(String, String)>>; 2] {
         let mut masked = self.vary.clone();
+        // A base of the scenario can use its parameters too.
+        let files = self
+            .files
+            .values()
+            .filter(|_| !masked.is_empty())
+            .filter_map(|file| BASE64_STANDARD.decode(file).ok());
+        let bases: Vec<String> = files.filter_map(|bytes| scenarios::text_of(&bytes, "").ok()).collect();
         for Varied { name, values } in &mut masked {
-            let is_used_as_secret = masking::is_secret_parameter(&self.scenario, name);
+            let is_used_as_secret =
+                bases.iter().chain([&self.scenario]).any(|text| masking::is_secret_parameter(text, name));
             for (value, number) in values.iter_mut().zip(1..) {
                 if is_used_as_secret
                     || masking::may_be_secret(name, value)

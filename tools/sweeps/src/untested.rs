@@ -66,7 +66,9 @@ impl UntestedRuns {
     pub(crate) fn entries(&self, file: &str) -> Vec<Untested> {
         let mut entries = Vec::new();
         for (mut entry, runs) in self.listed().cloned() {
-            file.clone_into(&mut entry.file);
+            if !entry.is_inherited {
+                file.clone_into(&mut entry.file);
+            }
             if runs < self.runs {
                 entry.problem += &format!(" (in {runs} of {} runs)", self.runs);
             }

@@ -225,7 +225,8 @@ pub(crate) fn entries(written: Vec<WrittenEntry>) -> Value {
     let entry = |entry: WrittenEntry| {
         let commands: Vec<_> = entry.commands.iter().map(|id| id.0).collect();
         let fault = entry.is_fault.then(|| entry.at.as_nanos() / 1_000);
-        json!({ "index": entry.index, "line": entry.lines.start(), "text": entry.text, "commands": commands, "fault": fault })
+        let line = if entry.base.is_some() { json!(entry.line_label()) } else { json!(entry.lines.start()) };
+        json!({ "index": entry.index, "line": line, "text": entry.text, "commands": commands, "fault": fault })
     };
     written.into_iter().filter(|entry| entry.is_fault || !entry.commands.is_empty()).map(entry).collect()
 }

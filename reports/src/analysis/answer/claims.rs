@@ -17,7 +17,7 @@ pub struct Claim {
     pub subject: ClaimSubject,
     /// One instant for a state, and from the start of the run for what is counted.
     pub period: RangeInclusive<SimTime>,
-    /// The line of the expectation.
+    /// The line of the expectation. Those of the bases of a scenario count on after its own.
     pub line: usize,
     /// True if it judges the replicas of `docker service ls`, which include tasks on nodes that are down.
     pub counts_stopped_tasks: bool,
@@ -43,6 +43,15 @@ pub enum ClaimSubject {
         /// The most tasks that the node may have.
         tasks_max: u64,
     },
+    /// How many tasks of a service a group of nodes has.
+    Group {
+        /// The name of the service.
+        service: String,
+        /// The hosts of the first group that has the wrong number. Empty if no placement could have been right.
+        hosts: Vec<HostId>,
+        /// False if it lacks a task.
+        has_too_many: bool,
+    },
     /// The managers and nodes as a whole.
     Cluster,
     /// The commands of one entry of the timeline.
@@ -50,6 +59,12 @@ pub enum ClaimSubject {
 }
 
 impl Claim {
+    /// True if the decisions of the scheduler may explain its failure.
+    #[must_use]
+    pub fn is_about_placement(&self) -> bool {
+        matches!(self.subject, ClaimSubject::Placement { .. } | ClaimSubject::Group { .. })
+    }
+
     /// True if a finding has harmed its subject in its period.
     pub(super) fn is_touched_by(&self, finding: &Finding, recording: &Recording) -> bool {
         let end = if finding.is_lasting { recording.ended } else { finding.period.end };
@@ -58,6 +73,9 @@ impl Claim {
         }
         match &self.subject {
             ClaimSubject::Service(name) => finding.services.contains(name),
+            ClaimSubject::Group { service, has_too_many, .. } => {
+                !has_too_many && finding.services.contains(service)
+            }
             ClaimSubject::Site(site) => {
                 site.parts().flatten().chain(&site.data).any(|name| finding.services.contains(name))
             }
@@ -75,7 +93,7 @@ impl Claim {
 
     /// True if its service lacked replicas in its period, in this recovery.
     pub(crate) fn falls_in(&self, recovery: &Recovery) -> bool {
-        matches!(&self.subject, ClaimSubject::Service(name) if *name == recovery.service)
+        matches!(&self.subject, ClaimSubject::Service(name) | ClaimSubject::Group { service: name, has_too_many: false, .. } if *name == recovery.service)
             && recovery.period.start <= *self.period.end()
             && *self.period.start() <= recovery.period.end
     }

@@ -73,6 +73,29 @@ pub(super) fn explain(claim: &Claim, decisions: &[Explanation], recording: &Reco
                 );
             }
         }
+        ClaimSubject::Group { service: name, hosts, has_too_many } => {
+            let snapshot = Snapshot::at(at, recording);
+            let service = recording.census.namesakes(name).last()?;
+            let nodes: Vec<NodeId> =
+                hosts.iter().filter_map(|host| recording.census.node_of_host(*host)).collect();
+            let tasks_on = |node: &&NodeId| {
+                let is_there = |view: &&TaskView| {
+                    view.service == Some(service) && view.is_wanted() && view.node == Some(**node)
+                };
+                snapshot.tasks.values().filter(is_there).count()
+            };
+            // The node that has got a task too many, or that has had the best chance of one.
+            let node = if *has_too_many {
+                nodes.iter().max_by_key(tasks_on)
+            } else {
+                nodes.iter().min_by_key(tasks_on)
+            };
+
+            finding.services.insert(name.clone());
+            finding.spreads.push(snapshot.spread(service, at, recording));
+            let expected = Expected { node: Some(*node?), has_too_many: *has_too_many };
+            add_placement(&mut finding, (service, None), expected, &snapshot, decisions, recording);
+        }
         ClaimSubject::Service(name) => {
             let snapshot = Snapshot::at(at, recording);
             for (task, view) in &snapshot.tasks {

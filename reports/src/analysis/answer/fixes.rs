@@ -6,6 +6,7 @@ use sim_core::model::{ObjectId, ProxyProblem};
 
 use super::RunAnswer;
 use super::findings::{Finding, RootCause};
+use crate::analysis::fix::FixAction;
 use crate::analysis::incidents::Reason;
 use crate::analysis::losses::Reason as LossReason;
 use crate::analysis::profile::Withheld;
@@ -93,7 +94,12 @@ impl<'a> RunAnswer<'a> {
     {
         let (mut resolving, softening): (Vec<_>, Vec<_>) =
             self.tried_fixes(finding).into_iter().partition(|fix| fix.resolves && !fix.is_for_clients);
-        resolving.sort_indirect_by_key(|fix| fix.figure(HarmMeasure::Requests).map(|figure| figure.after));
+        // Whoever tries a round of maintenance asks for its pace first.
+        let is_pause =
+            |fix: &TriedFix| fix.steps.iter().any(|step| matches!(step.action, FixAction::Pause { .. }));
+        resolving.sort_indirect_by_key(|fix| {
+            (!is_pause(fix), fix.figure(HarmMeasure::Requests).map(|figure| figure.after))
+        });
         let is_resolved = !resolving.is_empty();
 
         // What still has to be done now comes before what would have prevented it.

@@ -6,6 +6,7 @@ use sim_core::model::FactId;
 use crate::analysis::answer::{Finding, RootCause};
 use crate::analysis::blame::Proof;
 use crate::analysis::incidents::Reason;
+use crate::analysis::places::Places;
 use crate::analysis::remedy::{Figure, HarmMeasure, TriedFix};
 use crate::formats::anomalies::{anomaly_json, outcome_json};
 use crate::wording::answer::{AnswerWords, Emphasis};
@@ -27,7 +28,11 @@ pub(crate) fn answer_json(words: &AnswerWords<'_>) -> Value {
 pub(crate) fn finding_json(words: &AnswerWords<'_>, finding: &Finding) -> Value {
     let (text, cost) = (words.finding(finding, Emphasis::Share), &finding.cost);
     let (kind, detail) = cause(finding);
-    let fixes: Value = words.fixes(finding).iter().map(|(fix, tried)| fix_json(fix, *tried)).collect();
+    let fixes: Value = words
+        .fixes(finding)
+        .iter()
+        .map(|(fix, tried)| fix_json(fix, *tried, &words.answer.input.places))
+        .collect();
     json!({
         "severity": finding.severity.name(),
         "lasting": finding.is_lasting,
@@ -67,7 +72,7 @@ fn warning_json(words: &AnswerWords<'_>, warning: &display::Finding) -> Value {
         "anomalies": [],
         "summary": warning.headline,
         "why": [],
-        "fixes": warning.fixes.iter().map(|fix| fix_json(fix, None)).collect::<Value>(),
+        "fixes": warning.fixes.iter().map(|fix| fix_json(fix, None, &words.answer.input.places)).collect::<Value>(),
     })
 }
 
@@ -102,7 +107,7 @@ fn trigger_json(words: &AnswerWords<'_>, entry: FactId) -> Value {
     })
 }
 
-fn fix_json(fix: &display::Fix, tried: Option<&TriedFix>) -> Value {
+fn fix_json(fix: &display::Fix, tried: Option<&TriedFix>, places: &Places) -> Value {
     let mut edits = Vec::new();
     for (text, place) in &fix.edits {
         let place = place.as_ref();
@@ -113,16 +118,16 @@ fn fix_json(fix: &display::Fix, tried: Option<&TriedFix>) -> Value {
         "text": fix.sentence,
         "tried": fix.is_tried,
         "edits": edits,
-        "figures": figures.map(figure_json).collect::<Value>(),
+        "figures": figures.map(|figure| figure_json(figure, places)).collect::<Value>(),
         "other_seeds": tried.map_or(0, |tried| tried.other_seeds),
     })
 }
 
-fn figure_json(figure: &Figure) -> Value {
+fn figure_json(figure: &Figure, places: &Places) -> Value {
     json!({
         "measure": figure.measure.name(),
         "services": Vec::from_iter(figure.services.iter().filter(|service| !service.is_empty())),
-        "line": if let HarmMeasure::Expectation(line) = figure.measure { Some(line) } else { None },
+        "line": if let HarmMeasure::Expectation(line) = figure.measure { Some(places.of_expectation(line).0) } else { None },
         "before": figure.before,
         "after": figure.after,
         "worst": figure.worst,

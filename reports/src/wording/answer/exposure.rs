@@ -14,7 +14,7 @@ const COUNTS_MAX: usize = 8;
 
 impl AnswerWords<'_> {
     /// `The fault took all 2 replicas of web, in zone a.`, and what the other replicas were doing.
-    pub(super) fn exposure(&self, exposure: &Exposure) -> Vec<String> {
+    pub(super) fn exposure(&self, exposure: &Exposure, is_one_of_many: bool) -> Vec<String> {
         let (locale, Exposure { service, taken, wanted, .. }) = (self.locale, exposure);
         let replicas = match (*taken, *wanted) {
             (1, 1) => say!(locale, "exposure-only", service),
@@ -32,6 +32,8 @@ impl AnswerWords<'_> {
         let replicas = say!(locale, "exposure-placed", replicas, place);
 
         let key = match exposure.taker {
+            Taker::Fault if is_one_of_many => "exposure-fault.one",
+            Taker::Drain if is_one_of_many => "exposure-drain.one",
             Taker::Fault => "exposure-fault",
             Taker::Drain => "exposure-drain",
             Taker::Update => "exposure-update",

@@ -3,6 +3,7 @@ use sim_core::kernel::SimDuration;
 
 use super::AnswerWords;
 use crate::analysis::answer::{Finding, Fix};
+use crate::analysis::places::line_label;
 use crate::analysis::profile::{Statement, Withheld};
 use crate::analysis::remedy::{Figure, HarmMeasure, TriedFix};
 use crate::say;
@@ -108,12 +109,13 @@ impl AnswerWords<'_> {
             }
         };
 
-        let (mut name, mut kind, mut line) = (figure.measure.name().replace('_', "-"), "", 0);
+        let (mut name, mut kind, mut line) = (figure.measure.name().replace('_', "-"), "", String::new());
         let mut shown = figure;
         if let HarmMeasure::Anomaly(anomaly) | HarmMeasure::MinorAnomaly(anomaly) = figure.measure {
             (name, kind) = ("anomaly".to_owned(), anomaly);
         } else if let HarmMeasure::Expectation(number) = figure.measure {
-            line = number;
+            let (number, base) = self.answer.input.places.of_expectation(number);
+            line = line_label(number, base);
         } else if figure.measure == HarmMeasure::Unrecovered && services.is_empty() {
             name = "nodes".to_owned();
         } else if let Some(failed) = only_failures(figure, tried) {
@@ -127,15 +129,7 @@ impl AnswerWords<'_> {
             _ if before == after => "same",
             _ => "other",
         };
-        let clause = say!(
-            locale,
-            &format!("tried-{name}.{form}"),
-            services,
-            before,
-            after,
-            kind,
-            line = line.to_string()
-        );
+        let clause = say!(locale, &format!("tried-{name}.{form}"), services, before, after, kind, line);
 
         let has_amount = figure.measure.is_time() || figure.measure == HarmMeasure::Requests;
         if shown.worst <= shown.after || amount(shown.worst) == after {

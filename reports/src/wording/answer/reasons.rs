@@ -43,7 +43,8 @@ impl AnswerWords<'_> {
             return sentences.iter().map(|sentence| self.capitalized(sentence)).collect();
         }
         if let Reason::Exposure(exposure) = reason {
-            return self.exposure(exposure);
+            // Of more than two triggers, the headline names only the first, which may be another one.
+            return self.exposure(exposure, finding.triggers.len() > 2);
         }
         if let Reason::Decision { decision, expected } = reason {
             return self.decision(decision, *expected);

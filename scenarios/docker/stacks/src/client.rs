@@ -70,6 +70,15 @@ impl Client<'_> {
         path_text(&paths::resolve(Path::new(&self.folder), Path::new(path)))
     }
 
+    /// The same client in a folder, whose path is relative to its own.
+    #[must_use]
+    pub fn in_folder(&self, path: &str) -> Self {
+        Client {
+            folder: if path.is_empty() { self.folder.clone() } else { self.path_of(path) },
+            ..self.clone()
+        }
+    }
+
     /// Does work with a copy of the client that reads at most [`limits::REFERENCED_FILES`] in total.
     pub fn with_file_budget<R>(&self, work: impl FnOnce(&Client<'_>) -> R) -> R {
         let budget = RefCell::new(Budget::new(&limits::REFERENCED_FILES));

@@ -42,6 +42,7 @@ macro_rules! limits {
 limits! {
     SCENARIO_FILE: Bytes(4 * MIB), "size of a scenario or an images file",
         "move stacks into files of their own; for a larger stack file, use `--stack`";
+    BASES: Count(16), "number of bases in a chain of `extends`", "merge some of these files";
     STACK_FILE: Bytes(16 * MIB), "size of a stack file, env file, secret or config",
         "check that the path names the right file";
     REFERENCED_FILES: Bytes(128 * MIB), "total size of the files that a scenario or stack refers to",

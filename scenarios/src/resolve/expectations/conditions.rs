@@ -18,10 +18,15 @@ impl ExpectationReader<'_, '_> {
         let help = conditions_help(subject);
         let mut count = 0;
         for (key, position) in keys(self.file) {
-            count += usize::from(position.is_some());
+            count += usize::from(position.is_some() && key != "per");
             if position.is_some() && !allowed.contains(&key) {
                 self.reader.forbid(key, position, "it does not apply to this subject", &help);
                 return None;
+            }
+            if self.file.per.is_some() && subject == "service" && !["per", "running", "alive"].contains(&key)
+            {
+                let reason = "`per` only applies to `running` and `alive`";
+                self.reader.forbid(key, position, reason, "give it an expectation of its own");
             }
             if self.file.over.is_some()
                 && self.has_service_objective()
@@ -39,13 +44,14 @@ impl ExpectationReader<'_, '_> {
 }
 
 /// All conditions.
-fn keys(file: &ExpectationFile) -> [Key; 39] {
+fn keys(file: &ExpectationFile) -> [Key; 40] {
     let number = |number: &Option<NumberOrBounds>| number.as_ref().map(TextOrTable::at);
     let text = |text: &Option<YamlText>| text.as_ref().map(|text| text.at);
     let state = file.cluster.as_ref().map(|cluster| &cluster.value);
     [
         ("running", number(&file.running)),
         ("alive", number(&file.alive)),
+        ("per", text(&file.per)),
         ("replicas", text(&file.replicas)),
         ("completed", number(&file.completed)),
         ("pending", number(&file.pending)),

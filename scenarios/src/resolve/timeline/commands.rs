@@ -28,8 +28,8 @@ const FOREIGN_TOKEN: &str = "a copied join token fits only the swarm and the see
 struct Input {
     /// What the user types.
     text: Option<String>,
-    /// Where that is in the scenario.
-    position: TextPosition,
+    /// The file that has this text, and where.
+    place: (String, TextPosition),
     /// True once a command has read the text.
     is_read: Cell<bool>,
     /// True if stack files get placeholders for unset variables and missing files.
@@ -100,8 +100,15 @@ impl Timeline<'_> {
         let mut placed = Vec::new();
         let typed = input.as_ref().map(|text| reader.with_known_parameters(text, "input"));
         let has_placeholders = reader.given(placeholders, "placeholders", Reader::boolean) == Some(true);
-        let position = input.as_ref().map(|input| self.position_of(reader, input)).unwrap_or_default();
-        let typed = Input { text: typed, position, is_read: Cell::new(false), has_placeholders };
+        let place = input
+            .as_ref()
+            .map(|input| (reader.place(input.at, "input").file, self.position_of(reader, input)));
+        let typed = Input {
+            text: typed,
+            place: place.unwrap_or_default(),
+            is_read: Cell::new(false),
+            has_placeholders,
+        };
         for text in lines.texts() {
             placed.extend(self.commands(reader, time, text, host, &typed));
         }
@@ -145,7 +152,8 @@ impl Timeline<'_> {
             return;
         }
         let place = reader.place(input.at, "input");
-        let first_line = if input.at.is_block { reader.row(&place, 0).line } else { place.line };
+        let first_line =
+            if input.at.is_block { reader.row(&place, 0).joined_line() } else { place.joined_line() };
         for (row, text) in input.value.trim_start_matches('\n').lines().enumerate() {
             let code = if text.starts_with('#') { "" } else { text.split(" #").next().unwrap_or_default() };
             for name in parameters::references(code) {
@@ -180,7 +188,8 @@ impl Timeline<'_> {
             reader.fail(place.clone(), Problem::Command(error.problem), error.help);
         }
         let mut commands = Vec::new();
-        let first_line = if text.at.is_block { reader.row(&place, 0).line } else { place.line };
+        let first_line =
+            if text.at.is_block { reader.row(&place, 0).joined_line() } else { place.joined_line() };
         for pasted_command in &pasted.commands {
             // Only an error needs the place of a single line, which takes time in a long block.
             let place = |reader: &Reader<'_>| match text.at.is_block {
@@ -263,7 +272,8 @@ impl Timeline<'_> {
         };
         let find_host = |text: &str| self.addresses.host_of(text);
         let stack_files = RefCell::default();
-        let surroundings = Surroundings::new(&find_host, self.client, input.text.as_deref(), &input.is_read)
+        let client = self.client.in_folder(&self.folder);
+        let surroundings = Surroundings::new(&find_host, &client, input.text.as_deref(), &input.is_read)
             .with_placeholders(input.has_placeholders)
             .keeping_stack_files(&stack_files);
         let command = docker::parse_command(&line, &surroundings)?;
@@ -285,7 +295,13 @@ impl Timeline<'_> {
         }
         let id = CommandId(self.commands);
         self.commands += 1;
-        self.stack_files.declare(id, &stack_files.unwrap_or_default(), input.position, &mut reader.declared);
+        self.stack_files.declare(
+            id,
+            &stack_files.unwrap_or_default(),
+            &input.place,
+            &self.folder,
+            &mut reader.declared,
+        );
         reader.data_path_ports.extend(super::super::infrastructure::moved_port(&command));
         Ok(Some(ClientCommand::new(id, &line, command)))
     }

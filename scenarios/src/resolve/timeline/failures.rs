@@ -53,7 +53,7 @@ impl Timeline<'_> {
             let stream = format!("{kind}/{name}/{earlier}");
             *earlier += 1;
             let entries_per_failure = faults.len() * (1 + usize::from(time_to_repair.is_some()));
-            let (line, faults, repair) = (at.line, faults.into(), time_to_repair);
+            let (line, faults, repair) = (at.joined_line(), faults.into(), time_to_repair);
             let process = FailureProcess { entry, line, label, stream, faults, between, repair };
             let spent = crate::fault_plan::draw_process(&process, self.seed, end)
                 .try_for_each(|_| self.repeated.spend(entries_per_failure));

@@ -1,5 +1,5 @@
 //! Keeps the files that `stack deploy` commands read, so that advice can name their lines.
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Arc;
 
 use sim_core::kernel::SortedMap;
@@ -7,6 +7,7 @@ use sim_core::model::CommandId;
 use stacks::StackFile;
 
 use crate::declared::Declared;
+use crate::extends::beside;
 use crate::source_file::{SourceFile, TextPosition};
 
 /// The name of a file that is the `input` of its command.
@@ -17,18 +18,22 @@ const STANDARD_INPUT: &str = "-";
 pub(super) struct StackFiles(SortedMap<(String, TextPosition), Arc<SourceFile>>);
 
 impl StackFiles {
-    /// Declares the files of a command. `input` is where its standard input is in the scenario.
+    /// Declares the files of a command. `input` is where its standard input is written, and `folder` where its paths begin.
     pub(super) fn declare(
         &mut self,
         command: CommandId,
         files: &[StackFile],
-        input: TextPosition,
+        input: &(String, TextPosition),
+        folder: &str,
         declared: &mut Declared,
     ) {
         for StackFile { name, contents } in files {
             let (name, position) = match name == STANDARD_INPUT {
-                true => (declared.file.clone(), input),
-                false => (beside(&declared.file, name), TextPosition::Whole),
+                true => input.clone(),
+                false => (
+                    beside(&declared.file, &Path::new(folder).join(name).to_string_lossy()),
+                    TextPosition::Whole,
+                ),
             };
             let read =
                 || Arc::new(SourceFile::new(name.clone(), &String::from_utf8_lossy(contents), position));
@@ -36,10 +41,4 @@ impl StackFiles {
             declared.stack_files.entry(command.0).or_default().push(Arc::clone(file));
         }
     }
-}
-
-/// The path of a file that a scenario names, from where the path of the scenario begins.
-fn beside(scenario: &str, name: &str) -> String {
-    let folder = Path::new(scenario).parent().unwrap_or(Path::new(""));
-    folder.join(name).components().collect::<PathBuf>().to_string_lossy().into_owned()
 }

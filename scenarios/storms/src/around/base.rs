@@ -139,6 +139,9 @@ impl Base {
         bounds: Bounds,
     ) -> Result<Self, ScenarioErrors> {
         let scenario = parse(text)?;
+        // A counterexample must not change when a base of the scenario does.
+        let flat_text = scenario.flat_text();
+        let text = flat_text.as_deref().unwrap_or(text);
         let ready = scenario.expectations.iter().filter_map(|expectation| {
             if let When::By(time) | When::Always(time, _) = expectation.when {
                 Some(second(time))

@@ -34,14 +34,16 @@ impl Budget {
     /// # Errors
     /// A variable with a wrong value, and what it takes.
     pub fn from_environment(runs: usize) -> Result<Self, String> {
-        let seed = variable(SEED, "a whole number such as 20270110", |text| text.parse().ok())?;
+        let seed =
+            variable(SEED, "a whole number of up to 19 digits, such as 20270110", |text| text.parse().ok())?;
         let count = variable(RUNS, &format!("a number of cases from 1 to {RUNS_MAX}"), |text| {
             text.parse().ok().filter(|count| (1..=RUNS_MAX).contains(count))
         })?;
-        let deadline = variable(TIME, "a duration such as 90s or 10m", |text| {
-            let time = units::duration(text).ok().filter(|time| !time.is_zero())?;
-            Instant::now().checked_add(Duration::from_nanos(time.as_nanos()))
-        })?;
+        let deadline =
+            variable(TIME, "a duration above zero and below a century, such as 90s or 10m", |text| {
+                let time = units::duration(text).ok().filter(|time| !time.is_zero())?;
+                Instant::now().checked_add(Duration::from_nanos(time.as_nanos()))
+            })?;
 
         Ok(Budget {
             seed: seed.unwrap_or(0),

@@ -1,7 +1,7 @@
 //! What one case has exercised, read from the facts of its run: which steps took effect, what they hit, and which tasks ran.
 use reports::analysis::untested::{Untested, UntestedKind};
 use scenarios::runner::RunObserver;
-use scenarios::{Periods, Scenario};
+use scenarios::{Location, Periods, Scenario};
 use sim_core::kernel::{SimTime, SortedMap, SortedSet};
 use sim_core::metrics::ObjectIndex;
 use sim_core::model::{CommandId, Fact, FactId, FactRecord, Fault, HostId, Place, ServiceMode};
@@ -240,21 +240,22 @@ impl Ending {
 
     /// Adds what the run has not tested. `lines` are the [`expectation_lines`] of its scenario.
     #[must_use]
-    pub fn with_untested(self, untested: &[Untested], lines: &[usize]) -> Self {
+    pub fn with_untested(self, untested: &[Untested], lines: &[Location]) -> Self {
         let mut gaps = Vec::new();
         for entry in untested {
             let is_expectation = entry.kind == UntestedKind::Expectation;
-            let on_line = lines.iter().position(|line| *line == entry.line);
+            let base = entry.is_inherited.then_some(entry.file.as_str());
+            let on_line = lines.iter().position(|at| (at.line, at.base()) == (entry.line, base));
             gaps.push(Gap { entry: entry.clone(), expectation: on_line.filter(|_| is_expectation) });
         }
         Ending { gaps: Some(gaps), ..self }
     }
 }
 
-/// The line of each expectation of a scenario.
+/// The file and line of each expectation of a scenario.
 #[must_use]
-pub fn expectation_lines(scenario: &Scenario) -> Vec<usize> {
-    scenario.expectations.iter().map(|expectation| expectation.at.line).collect()
+pub fn expectation_lines(scenario: &Scenario) -> Vec<Location> {
+    scenario.expectations.iter().map(|expectation| expectation.at.clone()).collect()
 }
 
 impl Gap {

@@ -52,7 +52,7 @@ impl Base {
     pub(super) fn hint_names(&self) -> Vec<String> {
         let mut names = Vec::new();
         for hint in &self.hints {
-            let name = format!("line {}", self.scenario.expectations[hint.index].at.line);
+            let name = format!("line {}", self.scenario.expectations[hint.index].at.line_label());
             let earlier =
                 names.iter().filter(|other: &&String| other.split(',').next() == Some(&name)).count();
             names.push(if earlier == 0 { name } else { format!("{name}, number {}", earlier + 1) });

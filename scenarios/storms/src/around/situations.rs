@@ -90,8 +90,11 @@ pub struct Situations {
 
 impl fmt::Display for Situations {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let singles = self.reached.iter().filter(|(names, _)| names.len() == 1);
-        let singles: Vec<String> = singles.map(|(names, cases)| format!("{} in {cases}", names[0])).collect();
+        let mut singles: Vec<_> = self.reached.iter().filter(|(names, _)| names.len() == 1).collect();
+        // `line 9` comes before `line 10`.
+        singles.sort_indirect_by_key(|(names, _)| (names[0].replace(char::is_numeric, ""), names[0].len()));
+        let singles: Vec<String> =
+            singles.into_iter().map(|(names, cases)| format!("{} in {cases}", names[0])).collect();
         let combinations = self.reached.len() - singles.len();
         match (singles.is_empty(), combinations) {
             (true, _) => f.write_str("Reached: only a calm cluster.")?,

@@ -27,6 +27,10 @@ impl LiveContainers {
         self.by_task.get(task).map(|(_, host)| *host)
     }
 
+    pub(super) fn hosts_of_service(&self, service: ServiceId) -> impl Iterator<Item = HostId> {
+        self.by_task.values().filter(move |(owner, _)| *owner == service).map(|(_, host)| *host)
+    }
+
     pub(super) fn of_service(&self, service: ServiceId) -> u64 {
         self.of_service.get(service).copied().unwrap_or(0)
     }

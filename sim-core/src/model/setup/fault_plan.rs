@@ -1,6 +1,7 @@
 //! The faults that depend on the seed, before they are entries of the timeline. The crate `scenarios` draws them.
 use std::sync::Arc;
 
+use super::maintenance::{MaintenanceRound, PlayedRound};
 use super::{Setup, Stimulus};
 use crate::kernel::{SimDuration, SimTime, SortedMap};
 use crate::model::Fault;
@@ -37,13 +38,15 @@ pub struct Outage {
     pub task: Option<String>,
 }
 
-/// The failure processes of a scenario, and its faults of the leader.
+/// The failure processes of a scenario, its faults of the leader, and its rounds of maintenance.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct FaultPlan {
     /// The processes, in the order of their entries.
     pub processes: Vec<FailureProcess>,
     /// The faults of the timeline that aim at the leader, or at the host of a task.
     pub of_leader: Vec<Outage>,
+    /// The entries of the timeline with `maintain`.
+    pub rounds: Vec<MaintenanceRound>,
     /// No process fails from this time on.
     pub end: SimTime,
     /// What a run leaves out: indices of entries under `failures`, followed by those of single failures in order of time.
@@ -59,6 +62,8 @@ pub struct Generated {
     pub seed: Option<u64>,
     /// The entries that were made, by their times.
     pub entries: SortedMap<SimTime, Vec<Stimulus>>,
+    /// What each round of maintenance has done.
+    pub rounds: Vec<PlayedRound>,
 }
 
 /// A distribution of times. Its parameters are in seconds.
@@ -82,13 +87,17 @@ impl FaultPlan {
     /// True if it has no faults.
     #[must_use]
     pub fn is_empty(&self) -> bool {
-        self.processes.is_empty() && self.of_leader.is_empty()
+        self.processes.is_empty() && self.of_leader.is_empty() && self.rounds.is_empty()
     }
 
     /// Stores the plan in a set-up whose timeline has no generated entries yet.
     pub fn store_in(self, setup: &mut Setup) {
-        setup.generated =
-            Some(Arc::new(Generated { plan: Arc::new(self), seed: None, entries: SortedMap::new() }));
+        setup.generated = Some(Arc::new(Generated {
+            plan: Arc::new(self),
+            seed: None,
+            entries: SortedMap::new(),
+            rounds: Vec::new(),
+        }));
     }
 
     /// The number of entries under `failures`.

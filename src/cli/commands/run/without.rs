@@ -81,8 +81,8 @@ pub(super) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
         return Ok(status);
     }
     let mut report = Text::new();
-    for WrittenEntry { lines, at, text, .. } in entries {
-        let line = lines.start().to_string();
+    for entry @ WrittenEntry { at, text, .. } in entries {
+        let line = entry.line_label();
         let at = time_as_written(*at);
         report.push(Tone::Heading, say!(locale, "without-entry", line, at, text));
         report.end_line();
@@ -106,7 +106,7 @@ pub(super) fn run(arguments: &RunArguments) -> Result<ExitStatus, CliError> {
 fn find<'a>(name: EntryName, all: &'a [WrittenEntry], label: &str) -> Result<&'a WrittenEntry, CliError> {
     let (found, place): (Vec<_>, _) = match name {
         EntryName::Line(line) => {
-            let written = all.iter().filter(|entry| entry.kind != EntryKind::Failure);
+            let written = all.iter().filter(|entry| entry.kind != EntryKind::Failure && entry.base.is_none());
             (written.filter(|entry| entry.lines.contains(&line)).collect(), format!("in line {line}"))
         }
         EntryName::Time(at) => {
@@ -138,7 +138,7 @@ fn find<'a>(name: EntryName, all: &'a [WrittenEntry], label: &str) -> Result<&'a
 /// Each entry on a new line.
 fn list(entries: &[&WrittenEntry]) -> String {
     let row = |entry: &&WrittenEntry| {
-        format!("\n  line {}, at {}: {}", entry.lines.start(), time_as_written(entry.at), entry.text)
+        format!("\n  line {}, at {}: {}", entry.line_label(), time_as_written(entry.at), entry.text)
     };
     let mut rows: Vec<String> = entries.iter().take(CANDIDATES_MAX).map(row).collect();
     if entries.len() > CANDIDATES_MAX {

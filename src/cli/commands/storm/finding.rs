@@ -263,11 +263,10 @@ impl ServiceFailure {
 fn failed_expectations(base: &Base, broken: &[usize], outcome: &RunOutcome) -> Vec<String> {
     let line = |index: &usize| {
         let judgement = &outcome.judgements[*index];
-        let line = base.scenario.expectations[*index].at.line;
+        let line = base.scenario.expectations[*index].at.line_label();
         format!("line {line}, {}: {}", judgement.expected, shortened(&judgement.seen))
     };
-    let more =
-        broken.iter().skip(LINES_MAX).map(|index| base.scenario.expectations[*index].at.line.to_string());
+    let more = broken.iter().skip(LINES_MAX).map(|index| base.scenario.expectations[*index].at.line_label());
     let more: Vec<String> = more.collect();
     let rest = (!more.is_empty())
         .then(|| format!("and {} {}", plural(more.len() as u64, "line", "lines"), list(more.clone())));

@@ -7,10 +7,30 @@ use reports::{ExpectationStatus, Text, Tone, expectation_lines};
 use scenarios::Scenario;
 use scenarios::reporting::{answer_input, describe, expectations, finished_run};
 use scenarios::runner::progress::WithoutRepetitions;
-use scenarios::runner::{self, RunOptions, RunOutcome};
+use scenarios::runner::{self, Judgement, RunOptions, RunOutcome, Verdict};
 use sim_core::record::Keep;
 
+use super::results::{Problem, ProblemKind};
 use crate::progress::WithLatency;
+
+/// The failed expectations and the violated invariants of a run.
+pub(super) fn problems(outcome: &RunOutcome) -> Vec<Problem> {
+    let mut problems = Vec::new();
+    for Judgement { at, expected, seen, .. } in
+        outcome.judgements.iter().filter(|judgement| judgement.verdict == Verdict::Failed)
+    {
+        problems.push(Problem {
+            kind: ProblemKind::Expectation,
+            place: Some((at.file.clone(), at.line)),
+            subject: expected.clone(),
+            message: format!("{expected}: {seen}"),
+        });
+    }
+    for violation in outcome.simulation.violations() {
+        problems.push(Problem::of_run(ProblemKind::Invariant, violation.invariant, violation.to_string()));
+    }
+    problems
+}
 
 /// The lines below a failed run. If they are to have causes, the scenario is run again, because tests keep no facts.
 pub(super) fn failures(scenario: &Scenario, label: &str, outcome: &RunOutcome, has_causes: bool) -> Text {

@@ -69,6 +69,10 @@ fn inputs(text: &str, scenario: &Scenario, refusals: &mut Refusals) -> BTreeMap<
     for entry in WrittenEntry::all(text, scenario).iter().filter(|entry| entry.kind == EntryKind::Timeline) {
         let written = &file["timeline"][entry.index];
         refusals.add_if(written["placeholders"] == "true", "docker has no `placeholders`");
+        refusals.add_if(
+            !written["folder"].is_null(),
+            "the player runs all commands in the folder of the scenario",
+        );
         let Some(input) = written["input"].as_str() else { continue };
         let mut input = input.to_owned();
         for (name, value) in &scenario.parameters {

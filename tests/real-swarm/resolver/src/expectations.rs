@@ -1,14 +1,20 @@
 //! The expectations, each as a time, a subject and conditions on named values.
+use std::sync::Arc;
+
 use scenarios::{
-    Bounds, ClusterCondition, CommandOutcome, DataCondition, Expectation, ExpectationSubject,
-    ManagerCondition, NodeCondition, Replica, ServiceCondition, TaskCondition, When,
+    Bounds, Cluster, ClusterCondition, CommandOutcome, DataCondition, Expectation, ExpectationSubject,
+    GroupCondition, ManagerCondition, NodeCondition, Replica, Scenario, ServiceCondition, TaskCondition,
+    When,
 };
 use serde_json::{Value, json};
+use sim_core::Keep;
+use sim_core::kernel::SimTime;
 use sim_core::model::{HostId, Setup};
 
 use crate::instant;
 
-pub(crate) fn json(expectation: &Expectation, setup: &Setup) -> Value {
+pub(crate) fn json(expectation: &Expectation, scenario: &Scenario) -> Value {
+    let setup = &scenario.setup;
     let (form, first, last) = match expectation.when {
         When::At(time) | When::By(time) => ("at", time, time),
         When::Between(first, last) => ("between", first, last),
@@ -21,7 +27,14 @@ pub(crate) fn json(expectation: &Expectation, setup: &Setup) -> Value {
     // The player sends no requests, and counts no standalone containers.
     let is_unplayable = expectation.objectives().next().is_some()
         || matches!(&expectation.subject, ExpectationSubject::Cluster { conditions } if matches!(conditions[..], [ClusterCondition::Containers(_)]));
-    let (subject, conditions) = subject_json(&expectation.subject, setup);
+    let (subject, mut conditions) = subject_json(&expectation.subject, setup);
+    if let ExpectationSubject::Service { name, conditions: all } = &expectation.subject {
+        for condition in all {
+            if let ServiceCondition::PerGroup(group) = condition {
+                conditions.push(of_groups(condition.key(), group, name, last, scenario));
+            }
+        }
+    }
     let subject = if is_unplayable { json!({ "kind": "requests" }) } else { subject };
     json!({
         "line": expectation.at.line,
@@ -84,6 +97,24 @@ fn of_service(condition: &ServiceCondition) -> Option<Value> {
         }
         _ => return None,
     })
+}
+
+/// A count in each group of hosts. Labels and constraints follow from the file, so the groups are those of the simulator at a time.
+fn of_groups(
+    key: &str,
+    condition: &GroupCondition,
+    service: &str,
+    time: SimTime,
+    scenario: &Scenario,
+) -> Value {
+    let mut cluster = Cluster::new(Arc::new(scenario.setup.clone()), scenario.seed, Keep::Nothing);
+    cluster.run_for(time.since(SimTime::ZERO));
+    let groups =
+        cluster.tasks_per(service, &condition.per.to_string()).expect("the loader has read the grouping");
+
+    let mut json = within(&format!("{key}_on"), condition.bounds);
+    json["groups"] = groups.into_values().map(|group| group.hosts).collect();
+    json
 }
 
 fn of_node(condition: &NodeCondition) -> Value {

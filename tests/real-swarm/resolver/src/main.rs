@@ -13,10 +13,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::process::ExitCode;
 
-use scenarios::generated::take_faults_of_leader;
+use scenarios::generated::{take_faults_of_leader, take_rounds};
+use scenarios::maintenance::{MaintenanceRound, Pause};
 use scenarios::{Scenario, ScenarioOptions, text_of};
 use serde_json::{Value, json};
 use sim_core::kernel::{SimDuration, SimTime};
+use sim_core::model::Setup;
 use stacks::{Client, FileError};
 
 use self::commands::Commands;
@@ -61,17 +63,20 @@ fn load(file: &str) -> Result<(String, Scenario), String> {
     let text = text_of(&bytes, file).map_err(|errors| errors.to_string())?;
     let scenario = Scenario::parse_beside(&text, file, &ScenarioOptions::default(), &client)
         .map_err(|errors| errors.to_string())?;
-    Ok((text, scenario))
+    Ok((scenario.flat_text().unwrap_or(text), scenario))
 }
 
 fn script(text: &str, mut scenario: Scenario) -> Value {
     let mut refusals = Refusals::default();
+    // The groups of nodes are read from the whole simulated run.
+    let expectations: Vec<Value> =
+        scenario.expectations.iter().map(|expectation| expectations::json(expectation, &scenario)).collect();
+    let rounds = take_rounds(&mut scenario.setup);
     let of_leader = take_faults_of_leader(&mut scenario.setup, scenario.seed);
     let setup = &scenario.setup;
     refusals.add_if(!scenario.controllers.is_empty(), "controllers");
     let commands = Commands::of(text, &scenario, &mut refusals);
-    let expectations = scenario.expectations.iter().map(|expectation| expectations::json(expectation, setup));
-    json!({
+    let mut script = json!({
         "name": scenario.name,
         "until": instant(setup.until),
         "cluster": cluster::json(setup, &mut refusals),
@@ -82,9 +87,23 @@ fn script(text: &str, mut scenario: Scenario) -> Value {
         "strangers": commands.strangers,
         "clients": commands.clients,
         "faults": faults::json(setup, &of_leader, &mut refusals),
-        "expectations": expectations.collect::<Vec<_>>(),
+        "expectations": expectations,
         "refusals": refusals.0,
-    })
+    });
+    if !rounds.is_empty() {
+        script["rounds"] = rounds.iter().map(|round| round_json(round, setup)).collect();
+    }
+    script
+}
+
+fn round_json(round: &MaintenanceRound, setup: &Setup) -> Value {
+    let MaintenanceRound { at, hosts, down, pause, line: _, expects_effect: _ } = round;
+    let pause = match pause {
+        Pause::Fixed(pause) => Some(seconds(*pause)),
+        Pause::UntilHealed => None,
+    };
+    let hosts: Vec<&String> = hosts.iter().map(|host| &setup.hosts[*host].name).collect();
+    json!({ "at": instant(*at), "hosts": hosts, "down": seconds(*down), "pause": pause })
 }
 
 fn seconds(duration: SimDuration) -> f64 {

@@ -153,7 +153,8 @@ export interface Answer {
 /** An entry of the timeline: its place in the list, the ids of its commands, and the time of its fault. */
 export interface Entry {
   index: number;
-  line: number;
+  /** With its file, if that is a base of the scenario. */
+  line: number | string;
   text: string;
   commands: number[];
   fault: number | null;

@@ -103,8 +103,12 @@ test('the essay leads to the first level, then to the missions, and ends with it
   expect([hashOf(page), await page.locator('.page').count(), await page.evaluate(() => scrollY)]).toEqual(['#&level=keep-them-running', 0, 0]);
 });
 
-test('the address of a level keeps its language, and drops the code that a link has brought', async () => {
+test('the address of a level keeps its language, and the code that a link has brought until the reader has decided', async () => {
   const code = deflateSync(JSON.stringify([['keep-them-running', 'function reconcile() {}']])).toString('base64url');
   const { page } = await openPage(browser, `${essay.address}#&level=keep-them-running&lang=ko&code=${code}`);
+  const decide = page.locator('.level-linked button').first();
+  await decide.waitFor();
+  expect(hashOf(page)).toContain('#&level=keep-them-running&lang=ko&code=');
+  await decide.click();
   await expect.poll(() => hashOf(page), { timeout: 10_000 }).toBe('#&level=keep-them-running&lang=ko');
 });

@@ -70,7 +70,7 @@ test('calls are no requests of users, and no port is open to a host without powe
   const { page } = await openPage(browser, `${report('shop', '--ties', 'by-id')}#240.002&view=network`);
   await page.locator('.net-ports').waitFor();
   expect(await page.locator('.now span').textContent()).toMatch(/1 other service has lost a task\. 10 of 10 requests failed/);
-  expect(await page.locator('.summary').textContent()).toMatch(/Every request to shop_proxy failed for 65\.7 s, after w1 crashed.* no node could take shop_db/);
+  expect(await page.locator('.summary').textContent()).toMatch(/Every request to shop_proxy failed for 65\.7 s, after w1 crashed.* took the only replica of shop_db/);
   expect(await page.locator('.net-unpowered').textContent()).toBe('w1 no power–––');
   expect(await page.locator('.net-links h2').textContent()).not.toContain('no faults');
 });
