@@ -65,6 +65,7 @@ impl Locale {
     }
 
     /// The same language, in which times have this as their largest unit.
+    #[doc(hidden)]
     #[must_use]
     pub fn in_units(self, unit: TimeUnit) -> Locale {
         Locale(self.0, unit)
