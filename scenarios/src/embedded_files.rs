@@ -18,13 +18,13 @@ impl EmbeddedFiles {
         )
     }
 
-    /// Those of a file that has not been checked yet.
+    /// The files under the key `files` of a YAML tree that has not been checked yet.
     pub(crate) fn of_tree(root: &YamlNode) -> Self {
         let files = root.get("files").and_then(|files| serde_json::from_value(to_json(files.clone())).ok());
         EmbeddedFiles(files.unwrap_or_default())
     }
 
-    /// Those of a text that has been read as a scenario.
+    /// The files under the key `files` of a valid scenario text.
     pub(crate) fn of_text(text: &str) -> Self {
         let files = edit::value(text).and_then(|mut file| serde_json::from_value(file["files"].take()).ok());
         EmbeddedFiles(files.unwrap_or_default())

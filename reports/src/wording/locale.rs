@@ -64,7 +64,7 @@ impl Locale {
         (0..LANGUAGES.len()).map(|language| Locale(language, TimeUnit::Seconds))
     }
 
-    /// The same language, in which times have this as their largest unit.
+    /// A copy of this locale that writes times with `unit` as their largest unit.
     #[doc(hidden)]
     #[must_use]
     pub fn in_units(self, unit: TimeUnit) -> Locale {

@@ -74,14 +74,17 @@ impl Cluster {
     /// True if the timeline has this entry at the current time.
     pub(super) fn is_in_timeline(&self, entry: &AddedEntry) -> bool {
         let timeline = &self.simulation.view().setup().timeline;
-        let mut due = timeline.iter().filter(|own| own.at == self.now()).map(|own| &own.stimulus);
+        let mut due = timeline
+            .iter()
+            .filter(|scheduled| scheduled.at == self.now())
+            .map(|scheduled| &scheduled.stimulus);
         match entry {
             AddedEntry::Docker(line) => due.any(|stimulus| {
                 matches!(stimulus, Stimulus::Commands { commands, .. } if *commands[0].line == **line)
             }),
             AddedEntry::Fault(keys) => {
                 let faults = self.parse_fault(&fault_text(keys)).unwrap_or_default();
-                due.filter_map(Stimulus::fault).any(|own| faults.contains(own))
+                due.filter_map(Stimulus::fault).any(|due_fault| faults.contains(due_fault))
             }
         }
     }

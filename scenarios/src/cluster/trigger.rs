@@ -41,7 +41,7 @@ impl fmt::Debug for Trigger {
 /// The triggers of a cluster.
 #[derive(Clone, Default)]
 pub(super) struct Triggers {
-    /// Those whose condition has not held yet.
+    /// The triggers whose condition has not held yet.
     pub(super) waiting: Vec<Trigger>,
     /// The actions that are about to be applied, in order.
     due: Vec<DueAction>,

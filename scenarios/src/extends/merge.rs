@@ -117,12 +117,12 @@ fn detach(key: &str, node: &mut YamlNode, folder: &str) {
     let (TIMELINE, YamlValue::List(timeline)) = (key, &mut node.value) else { return };
     let mut before = "0s".to_owned();
     for entry in timeline {
-        let own_folder = entry.get("folder").map_or("", |own| own.value.text()).to_owned();
+        let written_folder = entry.get("folder").map_or("", |node| node.value.text()).to_owned();
         let has_files = ACTIONS_WITH_FILES.iter().any(|action| entry.get(action).is_some());
         let YamlValue::Table(keys) = &mut entry.value else { continue };
         if has_files && !folder.is_empty() {
             keys.retain(|(key, _)| key.value != "folder");
-            keys.push(text_entry("folder", from_scenario(&own_folder), entry.at));
+            keys.push(text_entry("folder", from_scenario(&written_folder), entry.at));
         }
 
         let at = keys.iter_mut().find(|(key, _)| key.value == "at").map(|(_, at)| &mut at.value);

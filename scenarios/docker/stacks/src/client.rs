@@ -70,7 +70,7 @@ impl Client<'_> {
         path_text(&paths::resolve(Path::new(&self.folder), Path::new(path)))
     }
 
-    /// The same client in a folder, whose path is relative to its own.
+    /// A copy of this client whose folder is `path`, relative to the current folder.
     #[must_use]
     pub fn in_folder(&self, path: &str) -> Self {
         Client {
