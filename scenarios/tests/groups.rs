@@ -58,6 +58,16 @@ fn a_group_counts_while_it_is_down_or_drained() {
 }
 
 #[test]
+fn a_failure_is_not_dated_by_the_time_of_its_check() {
+    let entries = "  - { at: 30s, docker: node update --availability drain b1 }\n  \
+                   - { at: 50s, docker: node update --availability active b1 }";
+    let scenario = read(entries, "at: 200s, per: zone, alive: { min: 1 }").unwrap();
+    let outcome = runner::run(&scenario, RunOptions::default(), &mut NoRunObserver);
+    let seen = &outcome.judgements[0].seen;
+    assert!(seen.contains("saw 3 in a, 0 in b since 50.0"), "{seen}");
+}
+
+#[test]
 fn a_new_label_makes_a_new_group_at_once() {
     let label = "  - { at: 30s, docker: node update --label-add disk=nvme b1 }";
     let seen = judged(label, "always: [20s, 60s], per: node.labels.disk, alive: 2");

@@ -58,7 +58,7 @@ pub(super) struct Changes {
     pub(super) answers: bool,
     /// Requests failed.
     pub(super) traffic: bool,
-    /// A node was added, changed or removed, which can change the groups of nodes.
+    /// A node was added, changed or removed, which can change the groups of nodes and whether they take tasks.
     pub(super) groups: bool,
 }
 

@@ -123,6 +123,8 @@ impl Judge {
             Fact::NodeCreated { .. }
             | Fact::NodeUpdated { .. }
             | Fact::NodeRole { .. }
+            | Fact::NodeStatus { .. }
+            | Fact::NodeAvailability { .. }
             | Fact::NodeRemoved { .. } => {
                 self.changes.groups = true;
             }
